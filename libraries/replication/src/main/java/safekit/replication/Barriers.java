@@ -12,7 +12,7 @@ import safekit.replication.primary.Primary;
 import safekit.replication.primary.Sender;
 import safekit.replication.secondary.Secondary;
 import safekit.replication.settings.ReplicationSettings;
-import safekit.replication.tree.Causes;
+import safekit.replication.tree.FailureMessages;
 import safekit.replication.tree.TreeAccess;
 
 /**
@@ -26,27 +26,27 @@ final class Barriers {
     private final Primary primary;
     private final Secondary secondary;
     private final TreeAccess tree;
-    private final Causes causes;
-    private final Executor slow;
+    private final FailureMessages failureMessages;
+    private final Executor diskExecutor;
     private final Consumer<LongFunction<Event>> raise;
 
     /** How long to wait until the state machine has reacted to a failure. */
-    private final long patienceNanos;
+    private final long timeoutNanos;
 
     /** Which disks have which checkpoint; guarded by the sender's lock. */
     private final Checkpoints checkpoints = new Checkpoints();
 
     private long drainToken;
 
-    private final Object syncing = new Object();
+    private final Object syncLock = new Object();
     private final AtomicBoolean probing = new AtomicBoolean();
 
     /** Why the disk lost data during this session; empty when it lost none. */
-    private volatile String lost = "";
+    private volatile String diskError = "";
 
     /**
-     * @param causes describes failures
-     * @param slow runs the waits and syncs
+     * @param failureMessages describes failures
+     * @param diskExecutor runs the waits and syncs
      * @param raise passes an event to the state machine
      */
     Barriers(
@@ -54,19 +54,19 @@ final class Barriers {
             Primary primary,
             Secondary secondary,
             TreeAccess tree,
-            Causes causes,
-            Executor slow,
+            FailureMessages failureMessages,
+            Executor diskExecutor,
             Consumer<LongFunction<Event>> raise,
             ReplicationSettings settings) {
         this.sender = sender;
         this.primary = primary;
         this.secondary = secondary;
         this.tree = tree;
-        this.causes = causes;
-        this.slow = slow;
+        this.failureMessages = failureMessages;
+        this.diskExecutor = diskExecutor;
         this.raise = raise;
-        patienceNanos = settings.lockTimeoutNanos();
-        primary.whenDiskIsDoubted(this::probe);
+        timeoutNanos = settings.lockTimeoutNanos();
+        primary.onDiskError(this::probe);
     }
 
     // ---- drain
@@ -78,8 +78,8 @@ final class Barriers {
     void finishWrites() {
         sender.lock.lock();
         try {
-            primary.draining(true);
-            while (isPaired() && !(sender.changeLocks.empty() && earlyChangesConfirmed())) {
+            primary.setDraining(true);
+            while (isPaired() && !(sender.changeLocks.isIdle() && earlyChangesConfirmed())) {
                 sender.changed.awaitUninterruptibly();
             }
         } finally {
@@ -92,7 +92,7 @@ final class Barriers {
     }
 
     private boolean earlyChangesConfirmed() {
-        Outstanding outstanding = sender.flight().outstanding();
+        Outstanding outstanding = sender.inFlight().outstanding();
         return outstanding.passed(outstanding.barrier());
     }
 
@@ -106,23 +106,23 @@ final class Barriers {
         sender.locked(
                 () -> {
                     drainToken = token;
-                    primary.draining(true);
+                    primary.setDraining(true);
                 });
-        slow.execute(
+        diskExecutor.execute(
                 () -> {
-                    if (drained(token)) {
-                        sync(() -> atRest(token, alone), why -> failed(token, why));
+                    if (awaitDrained(token)) {
+                        sync(() -> finishDrain(token, alone), why -> reportSyncFailed(token, why));
                     }
                 });
     }
 
-    private boolean drained(long token) {
+    private boolean awaitDrained(long token) {
         sender.lock.lock();
         try {
-            waitQuiet(token);
-            while (drainToken == token && sender.timesLeft()) {
+            awaitIdle(token);
+            while (drainToken == token && sender.hasDirtyTimes()) {
                 sender.sendTimes();
-                waitQuiet(token);
+                awaitIdle(token);
             }
             return drainToken == token;
         } finally {
@@ -130,7 +130,7 @@ final class Barriers {
         }
     }
 
-    private void atRest(long token, Runnable alone) {
+    private void finishDrain(long token, Runnable alone) {
         sender.locked(
                 () -> {
                     if (drainToken == token && sender.rule() == Outstanding.Rule.ALONE) {
@@ -143,17 +143,17 @@ final class Barriers {
     /**
      * Waits until the last operation is answered, under any rule, or until the drain is cancelled.
      */
-    private void waitQuiet(long token) {
+    private void awaitIdle(long token) {
         while (drainToken == token
-                && !(sender.changeLocks.empty() && sender.flight().outstanding().empty())) {
+                && !(sender.changeLocks.isIdle() && sender.inFlight().outstanding().empty())) {
             sender.changed.awaitUninterruptibly();
         }
     }
 
     /** Accepts changes again after a drain. The caller holds the sender's lock. */
-    void lift() {
+    void cancelDrain() {
         drainToken = 0;
-        primary.draining(false);
+        primary.setDraining(false);
     }
 
     // ---- sync
@@ -163,11 +163,12 @@ final class Barriers {
      * when done.
      */
     void syncDisk(long token) {
-        slow.execute(
+        diskExecutor.execute(
                 () -> {
-                    switch (secondary.settled(patienceNanos)) {
+                    switch (secondary.awaitApplied(timeoutNanos)) {
                         case APPLIED -> syncAndReport(token);
-                        case LOST -> failed(token, "what was received could not be applied");
+                        case LOST ->
+                                reportSyncFailed(token, "what was received could not be applied");
                         case CLOSED -> {}
                     }
                 });
@@ -180,18 +181,18 @@ final class Barriers {
     void capture(long token) {
         var begun = new long[1];
         sender.locked(() -> begun[0] = sender.changeLocks.begun());
-        slow.execute(
+        diskExecutor.execute(
                 () -> {
-                    if (endedUpTo(begun[0])) {
+                    if (awaitChangesUpTo(begun[0])) {
                         syncAndReport(token);
                     } else {
-                        failed(token, "a change did not end");
+                        reportSyncFailed(token, "a change did not end");
                     }
                 });
     }
 
-    private boolean endedUpTo(long number) {
-        long deadline = System.nanoTime() + patienceNanos;
+    private boolean awaitChangesUpTo(long number) {
+        long deadline = System.nanoTime() + timeoutNanos;
         sender.lock.lock();
         try {
             boolean inTime = true;
@@ -207,33 +208,33 @@ final class Barriers {
     private void syncAndReport(long token) {
         sync(
                 () -> raise.accept(now -> new Event.DiskSynced(now, token)),
-                why -> failed(token, why));
+                why -> reportSyncFailed(token, why));
     }
 
-    private void failed(long token, String why) {
+    private void reportSyncFailed(long token, String why) {
         raise.accept(now -> new Event.SyncFailed(now, token, why));
     }
 
     private void sync(Runnable then, Consumer<String> otherwise) {
-        synchronized (syncing) {
+        synchronized (syncLock) {
             try {
                 tree.syncAll();
             } catch (IOException failed) {
-                lost = causes.of(failed);
+                diskError = failureMessages.of(failed);
             }
         }
         // The kernel reports a lost write only once, so the error is kept for later syncs.
-        if (lost.isEmpty()) {
+        if (diskError.isEmpty()) {
             then.run();
         } else {
-            otherwise.accept(lost);
+            otherwise.accept(diskError);
         }
     }
 
     /** Finds out whether the disk lost data, after the application got an I/O error. */
     void probe() {
         if (probing.compareAndSet(false, true)) {
-            slow.execute(
+            diskExecutor.execute(
                     () -> {
                         sync(() -> {}, this::diskFailed);
                         probing.set(false);
@@ -252,23 +253,25 @@ final class Barriers {
      * disks. Raises {@link Event.Checkpointed} when done.
      */
     void checkpoint(long token) {
-        Checkpoints.Wanted wanted = Checkpoints.wanted(sender, token);
-        slow.execute(
+        Checkpoints.Request wanted = Checkpoints.request(sender, token);
+        diskExecutor.execute(
                 () -> {
                     if (checkpoints.mark(sender, wanted)) {
                         sender.awaitDoneUpTo(wanted.after());
-                        sync(() -> half(wanted.number(), wanted.session()), this::diskFailed);
+                        sync(
+                                () -> checkpointSynced(wanted.number(), wanted.session()),
+                                this::diskFailed);
                     }
                 });
     }
 
     /** Called when one of the two disks has the checkpoint with this number. */
-    void half(long number, long session) {
+    void checkpointSynced(long number, long session) {
         var token = new long[] {Checkpoints.NONE};
         sender.locked(
                 () -> {
                     if (sender.session() == session) {
-                        token[0] = checkpoints.half(number);
+                        token[0] = checkpoints.diskSynced(number);
                     }
                 });
         if (token[0] != Checkpoints.NONE) {
@@ -287,6 +290,6 @@ final class Barriers {
     /** Called when a session ends or another one begins. The caller holds the sender's lock. */
     void forgetCheckpoints() {
         checkpoints.clear();
-        lost = "";
+        diskError = "";
     }
 }

@@ -49,8 +49,8 @@ public record DirectoryMark(long anchor, long previous) {
 
     /** Reads the mark of an open directory; empty when it has none. */
     public static Optional<DirectoryMark> of(int descriptor, Path path) throws IOException {
-        long room = Scratch.mine().value();
-        int length = LowerFile.extended(descriptor, NAME, room, BYTES);
+        long buffer = Scratch.mine().value();
+        int length = LowerFile.extended(descriptor, NAME, buffer, BYTES);
         if (length == -Errno.ENODATA) {
             return Optional.empty();
         }
@@ -60,7 +60,8 @@ public record DirectoryMark(long anchor, long previous) {
         boolean whole = length == BYTES;
         return Optional.of(
                 whole
-                        ? new DirectoryMark(Memory.longAt(room), Memory.longAt(room + Long.BYTES))
+                        ? new DirectoryMark(
+                                Memory.longAt(buffer), Memory.longAt(buffer + Long.BYTES))
                         : new DirectoryMark(0, 0));
     }
 

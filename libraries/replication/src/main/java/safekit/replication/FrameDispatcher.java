@@ -9,7 +9,7 @@ import safekit.core.replication.Outstanding;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.sys.CallFailed;
 import safekit.replication.primary.Sender;
-import safekit.replication.resync.Owners;
+import safekit.replication.resync.OwnerCheck;
 import safekit.replication.resync.Resync;
 import safekit.replication.secondary.Secondary;
 import safekit.replication.settings.ReplicationSettings;
@@ -22,7 +22,7 @@ import safekit.replication.verification.Verifications;
  * Gives each message that arrives on the stream to the object that handles it. Runs on the thread
  * that reads the stream.
  */
-final class FrameDispatcher implements Connection.User {
+final class FrameDispatcher implements Connection.Listener {
     private final ReplicationEngine owner;
     private final ReplicationSettings settings;
     private final Sender sender;
@@ -31,7 +31,7 @@ final class FrameDispatcher implements Connection.User {
     private final Barriers barriers;
     private final Report report;
     private final Verifications verifications;
-    private long heardAt = System.nanoTime();
+    private long lastActivityNanos = System.nanoTime();
 
     FrameDispatcher(
             ReplicationEngine owner,
@@ -60,8 +60,8 @@ final class FrameDispatcher implements Connection.User {
     @Override
     public void frame(Link link, Connection.Frame frame) throws Refused {
         long at = System.nanoTime();
-        if (at - heardAt >= settings.pulseNanos()) {
-            heardAt = at;
+        if (at - lastActivityNanos >= settings.pulseNanos()) {
+            lastActivityNanos = at;
             owner.raise(Event.StreamActive::new);
         }
         switch (frame.type()) {
@@ -80,9 +80,9 @@ final class FrameDispatcher implements Connection.User {
         var newest = new long[] {Long.MAX_VALUE};
         sender.locked(
                 () -> {
-                    Outstanding outstanding = sender.flight().outstanding();
-                    newest[0] = sender.forwards() ? outstanding.newest() : Long.MAX_VALUE;
-                    if (sender.forwards() && upTo <= newest[0]) {
+                    Outstanding outstanding = sender.inFlight().outstanding();
+                    newest[0] = sender.isReplicating() ? outstanding.newest() : Long.MAX_VALUE;
+                    if (sender.isReplicating() && upTo <= newest[0]) {
                         sender.confirmed(upTo);
                     }
                 });
@@ -97,12 +97,12 @@ final class FrameDispatcher implements Connection.User {
         switch (signal) {
             case Signal.CheckpointDone(long number) -> {
                 if (!resync.checkpointed(number)) {
-                    barriers.half(number, sender.session());
+                    barriers.checkpointSynced(number, sender.session());
                 }
             }
             case Signal.SyncDone(long sequence, int error) -> {
                 if (error == 0) {
-                    sender.locked(() -> sender.flight().outstanding().remoteSynced(sequence));
+                    sender.locked(() -> sender.inFlight().outstanding().remoteSynced(sequence));
                 } else {
                     var failed = new CallFailed("the secondary's disk", error);
                     owner.stall("" + failed.getMessage());
@@ -114,13 +114,13 @@ final class FrameDispatcher implements Connection.User {
                                 resync.answered(differences);
                                 verifications.answered(differences);
                             });
-            case Signal.ExtentsPart part -> resync.heard(part);
+            case Signal.ExtentsPart part -> resync.logPartReceived(part);
             case Signal.Goodbye(var why, var sentence) ->
                     report.note("the peer ends the stream: " + why + " " + sentence);
             case Signal.Owner owner ->
                     // The lookup may block on a directory service.
-                    Threads.start("replication owners", () -> Owners.compare(owner, report));
-            case Signal.Verify(long number) -> verifications.asked(number);
+                    Threads.start("replication owners", () -> OwnerCheck.compare(owner, report));
+            case Signal.Verify(long number) -> verifications.requested(number);
             case Signal.Verified verified -> verifications.verified(verified);
             case Signal.Checkpoint c -> {}
             case Signal.Retire r -> {}
@@ -134,7 +134,7 @@ final class FrameDispatcher implements Connection.User {
     }
 
     @Override
-    public void roomMade() {
+    public void writable() {
         sender.locked(() -> {});
     }
 }

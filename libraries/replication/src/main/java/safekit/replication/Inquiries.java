@@ -6,8 +6,8 @@ import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.replication.Extents;
 import safekit.replication.primary.ChangeLog;
 import safekit.replication.primary.Sender;
-import safekit.replication.resync.CopyEstimator;
 import safekit.replication.resync.Resync;
+import safekit.replication.resync.ResyncEstimator;
 import safekit.replication.settings.CopyEstimate;
 import safekit.replication.settings.CopyProgress;
 import safekit.replication.settings.Verification;
@@ -21,7 +21,7 @@ public final class Inquiries {
     private final Resync resync;
     private final Verifications verifications;
     private final Supplier<String> verify;
-    private final CopyEstimator estimate;
+    private final ResyncEstimator estimate;
 
     /** Whether the size of the current verification is being counted, or has been. */
     private final AtomicBoolean counted = new AtomicBoolean();
@@ -41,7 +41,7 @@ public final class Inquiries {
         this.resync = resync;
         this.verifications = verifications;
         this.verify = verify;
-        estimate = new CopyEstimator(tree, sender.extentSize());
+        estimate = new ResyncEstimator(tree, sender.extentSize());
     }
 
     /** The progress of the resync that this primary sends. */
@@ -51,7 +51,7 @@ public final class Inquiries {
 
     /** Counts what a resync would have to examine now; see {@link #estimate}. */
     public void beginEstimate(GenerationRecord own) {
-        log.act(sender, () -> estimate.begin(log.union(own.logs().changes())));
+        log.runLocked(sender, () -> estimate.begin(log.union(own.logs().changes())));
     }
 
     /** What {@link #beginEstimate} has counted. */
@@ -72,11 +72,11 @@ public final class Inquiries {
             all.addEverything();
             estimate.begin(all);
         }
-        return verifications.found().progress(estimate.count());
+        return verifications.results().progress(estimate.count());
     }
 
     /** What the verification has found, with the differences from this number on. */
     public Verification verification(int from) {
-        return verifications.found().view(from);
+        return verifications.results().view(from);
     }
 }

@@ -12,7 +12,7 @@ import safekit.linux.sys.AttributeCalls;
 import safekit.linux.sys.Files;
 import safekit.linux.sys.OpenFlags;
 import safekit.linux.sys.Scratch;
-import safekit.replication.settings.Fatal;
+import safekit.replication.settings.FatalErrors;
 
 /**
  * Detects hung mounts by calling statfs on each of them periodically ({@code checkintv}, {@code
@@ -22,7 +22,7 @@ import safekit.replication.settings.Fatal;
 final class MountCheck implements AutoCloseable {
     private final List<Path> mounts;
     private final Duration interval;
-    private final Duration patience;
+    private final Duration timeout;
     private final Consumer<String> hung;
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -30,14 +30,14 @@ final class MountCheck implements AutoCloseable {
      * Starts the thread that checks these mounts.
      *
      * @param interval the pause between two rounds
-     * @param patience how long a call may take
+     * @param timeout how long a call may take
      * @param hung called once with a message after a timeout; must abort the mounts. If they are
      *     not unmounted within another timeout, the process exits
      */
-    MountCheck(List<Path> mounts, Duration interval, Duration patience, Consumer<String> hung) {
+    MountCheck(List<Path> mounts, Duration interval, Duration timeout, Consumer<String> hung) {
         this.mounts = List.copyOf(mounts);
         this.interval = interval;
-        this.patience = patience;
+        this.timeout = timeout;
         this.hung = hung;
         Threads.start("checks mounts", this::watch);
     }
@@ -45,38 +45,38 @@ final class MountCheck implements AutoCloseable {
     private void watch() throws InterruptedException {
         while (!isClosedWithin(interval)) {
             for (Path mount : mounts) {
-                if (!answers(mount) && !isClosedWithin(Duration.ZERO)) {
-                    end(mount);
+                if (!responds(mount) && !isClosedWithin(Duration.ZERO)) {
+                    reportHung(mount);
                     return;
                 }
             }
         }
     }
 
-    private void end(Path mount) throws InterruptedException {
-        String what = mount + " does not answer within " + patience.toMillis() + " ms (checktime)";
+    private void reportHung(Path mount) throws InterruptedException {
+        String what = mount + " does not answer within " + timeout.toMillis() + " ms (checktime)";
         hung.accept(what);
-        if (!isClosedWithin(patience)) {
-            Fatal.end(new IllegalStateException(what + ", and does not end either"));
+        if (!isClosedWithin(timeout)) {
+            FatalErrors.report(new IllegalStateException(what + ", and does not end either"));
         }
     }
 
-    private boolean answers(Path mount) throws InterruptedException {
+    private boolean responds(Path mount) throws InterruptedException {
         var answered = new CountDownLatch(1);
 
         Threads.start(
                 "asks " + mount,
                 () -> {
-                    ask(mount);
+                    statfs(mount);
                     answered.countDown();
                 });
-        return answered.await(patience.toMillis(), TimeUnit.MILLISECONDS);
+        return answered.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**
      * Calls statfs. An error counts as a response, because a closed connection blocks no program.
      */
-    private static void ask(Path mount) {
+    private static void statfs(Path mount) {
         Scratch scratch = Scratch.mine();
         byte[] path = mount.toString().getBytes(StandardCharsets.UTF_8);
         int flags = OpenFlags.PATH | OpenFlags.CLOSE_ON_EXEC;

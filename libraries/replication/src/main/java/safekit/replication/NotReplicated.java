@@ -31,6 +31,6 @@ public final class NotReplicated {
      * @param path relative to the replicated directory
      */
     public boolean contains(String path, boolean isDirectory) {
-        return exclusions.leavesOut(path.getBytes(StandardCharsets.UTF_8), isDirectory);
+        return exclusions.excludes(path.getBytes(StandardCharsets.UTF_8), isDirectory);
     }
 }

@@ -27,7 +27,7 @@ import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 import safekit.replication.quarantine.QuarantineOrder;
-import safekit.replication.secondary.OwnFiles;
+import safekit.replication.secondary.FirstResyncQuarantine;
 import safekit.replication.selection.Exclusions;
 import safekit.replication.selection.Selection;
 import safekit.replication.tree.HandleTree;
@@ -101,8 +101,8 @@ public final class ReplicatedDirectories implements Closeable {
     }
 
     /** Whether this path exists below a directory. A dangling symbolic link counts. */
-    public boolean exists(int index, String way) throws IOException {
-        return status(index, way) != null;
+    public boolean exists(int index, String relativePath) throws IOException {
+        return status(index, relativePath) != null;
     }
 
     /** The names in a directory beneath the mounts. */
@@ -118,17 +118,17 @@ public final class ReplicatedDirectories implements Closeable {
     }
 
     /** The attributes of a file beneath the mounts; null if it does not exist. */
-    public @Nullable FileStatus status(int index, String way) throws IOException {
+    public @Nullable FileStatus status(int index, String relativePath) throws IOException {
         var status = new FileStatus();
         List<byte[]> names = new ArrayList<>();
-        for (String name : way.split("/", -1)) {
+        for (String name : relativePath.split("/", -1)) {
             if (!name.isEmpty()) {
                 names.add(name.getBytes(StandardCharsets.UTF_8));
             }
         }
         int result = trees.get(index).lookup(names, status);
         if (result < 0 && result != -Errno.ENOENT && result != -Errno.ENOTDIR) {
-            throw new CallFailed(paths.get(index) + "/" + way, -result);
+            throw new CallFailed(paths.get(index) + "/" + relativePath, -result);
         }
         return result >= 0 ? status : null;
     }
@@ -143,10 +143,10 @@ public final class ReplicatedDirectories implements Closeable {
         }
     }
 
-    /** Copies all replicated files to a quarantine; see {@link OwnFiles#save}. */
+    /** Copies all replicated files to a quarantine; see {@link FirstResyncQuarantine#save}. */
     public void saveOwnFiles(LongFunction<QuarantineOrder> orders, BooleanSupplier cancelled)
             throws IOException {
-        new OwnFiles(tree(), cancelled).save(orders);
+        new FirstResyncQuarantine(tree(), cancelled).save(orders);
     }
 
     /** The replicated part of the trees below the mounts, for {@link ReplicationEngine}. */
@@ -197,7 +197,7 @@ public final class ReplicatedDirectories implements Closeable {
      * Checks each mount periodically until it is unmounted. If one does not respond within the
      * timeout, all are aborted, and {@code hung} receives the reason.
      */
-    public void watch(Duration interval, Duration patience, Consumer<String> hung) {
+    public void watch(Duration interval, Duration timeout, Consumer<String> hung) {
         if (check != null) {
             check.close();
         }
@@ -206,7 +206,7 @@ public final class ReplicatedDirectories implements Closeable {
                 new MountCheck(
                         paths,
                         interval,
-                        patience,
+                        timeout,
                         why -> {
                             for (FuseMount mount : watched) {
                                 abort(mount);

@@ -21,7 +21,7 @@ public final class ReplicatedSubvolumes {
         }
         Exclusions exclusions = Exclusions.of(directory);
         return all.stream()
-                .filter(path -> !exclusions.leavesOut(path.getBytes(StandardCharsets.UTF_8), true))
+                .filter(path -> !exclusions.excludes(path.getBytes(StandardCharsets.UTF_8), true))
                 .toList();
     }
 }

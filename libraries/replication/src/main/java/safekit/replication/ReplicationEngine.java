@@ -23,16 +23,16 @@ import safekit.linux.concurrent.Threads;
 import safekit.linux.fuse.ChangeSink;
 import safekit.replication.log.ExtentFiles;
 import safekit.replication.primary.ChangeLog;
-import safekit.replication.primary.Meter;
 import safekit.replication.primary.Primary;
 import safekit.replication.primary.Sender;
+import safekit.replication.primary.TrafficMeter;
 import safekit.replication.quarantine.QuarantineOrder;
 import safekit.replication.resync.Resync;
 import safekit.replication.secondary.OverwriteListener;
 import safekit.replication.secondary.Quarantine;
 import safekit.replication.secondary.Secondary;
 import safekit.replication.secondary.UnlockedTree;
-import safekit.replication.settings.Fatal;
+import safekit.replication.settings.FatalErrors;
 import safekit.replication.settings.Figures;
 import safekit.replication.settings.FrozenFiles;
 import safekit.replication.settings.ReplicationSettings;
@@ -42,7 +42,7 @@ import safekit.replication.stream.Connection;
 import safekit.replication.stream.Endpoint;
 import safekit.replication.stream.Link;
 import safekit.replication.stream.Traffic;
-import safekit.replication.tree.Causes;
+import safekit.replication.tree.FailureMessages;
 import safekit.replication.tree.TreeAccess;
 import safekit.replication.verification.Verifications;
 
@@ -53,7 +53,7 @@ import safekit.replication.verification.Verifications;
  * decides which node is primary.
  */
 public final class ReplicationEngine implements AutoCloseable {
-    private static final String APART = "the secondary cannot be told what was done";
+    private static final String DIVERGED = "the secondary cannot be told what was done";
     private static final long TICK_MILLIS = 200;
 
     private final ReplicationSettings settings;
@@ -63,10 +63,10 @@ public final class ReplicationEngine implements AutoCloseable {
     private final LongSupplier clock;
     private final Traffic traffic = new Traffic();
     private final ScheduledExecutorService timer = Threads.scheduler("replication ticks");
-    private final ExecutorService slow = Threads.pool("replication syncs");
+    private final ExecutorService diskExecutor = Threads.pool("replication syncs");
     private final Endpoint endpoint;
     private final Sender sender;
-    private final Meter meter;
+    private final TrafficMeter meter;
     private final ChangeLog log;
     private final Primary primary;
     private final Secondary secondary;
@@ -78,7 +78,7 @@ public final class ReplicationEngine implements AutoCloseable {
     private volatile long stalledSession;
 
     /** The session in which this node is the secondary; 0 when there is none. */
-    private volatile long following;
+    private volatile long secondarySession;
 
     /**
      * Opens the replication port. Nothing is served or sent before the state machine says so.
@@ -109,30 +109,39 @@ public final class ReplicationEngine implements AutoCloseable {
         this.events = events;
         this.clock = clock;
         sender = new Sender(tree, clock, settings, traffic);
-        meter = new Meter(traffic, sender, System.nanoTime());
+        meter = new TrafficMeter(traffic, sender, System.nanoTime());
         log = ChangeLog.of(settings, this::fail, () -> raise(Event.ActivityGrew::new));
-        primary = new Primary(tree, sender, log, settings, () -> stall(APART));
+        primary = new Primary(tree, sender, log, settings, () -> stall(DIVERGED));
         verifications = new Verifications(sender, tree, settings, report);
-        var causes = new Causes(tree, report::path);
+        var failureMessages = new FailureMessages(tree, report::path);
         secondary =
                 new Secondary(
                         new UnlockedTree(
-                                tree, (file, flags) -> report.warn(causes.locked(file, flags))),
-                        causes,
+                                tree,
+                                (file, flags) -> report.warn(failureMessages.locked(file, flags))),
+                        failureMessages,
                         settings.acknowledgeOnReceipt(),
-                        slow,
+                        diskExecutor,
                         report,
                         this::cannotApply,
                         this::checkpointHeld,
-                        verifications.found());
+                        verifications.results());
         resync = new Resync(sender, tree, log, settings, report, this::raise);
         barriers =
-                new Barriers(sender, primary, secondary, tree, causes, slow, this::raise, settings);
+                new Barriers(
+                        sender,
+                        primary,
+                        secondary,
+                        tree,
+                        failureMessages,
+                        diskExecutor,
+                        this::raise,
+                        settings);
         endpoint = new Endpoint(settings, timer, traffic, report);
-        var arrivals =
+        var dispatcher =
                 new FrameDispatcher(
                         this, settings, sender, secondary, resync, barriers, report, verifications);
-        connection = new Connection(settings, endpoint, traffic, report, arrivals);
+        connection = new Connection(settings, endpoint, traffic, report, dispatcher);
         inquiries = new Inquiries(sender, tree, log, resync, verifications, this::verify);
         begin();
     }
@@ -140,7 +149,7 @@ public final class ReplicationEngine implements AutoCloseable {
     private String verify() {
         return secondary.isFrozen()
                 ? "a backup is running"
-                : verifications.ask(connection.current(), following);
+                : verifications.request(connection.current(), secondarySession);
     }
 
     private void begin() {
@@ -191,7 +200,7 @@ public final class ReplicationEngine implements AutoCloseable {
     /** From now on operations are answered by this rule. */
     public void acknowledge(AckRule rule) {
         if (rule == AckRule.PAIRED) {
-            log.act(sender, log.fine()::end);
+            log.runLocked(sender, log.fine()::end);
         }
         sender.locked(
                 () ->
@@ -208,7 +217,7 @@ public final class ReplicationEngine implements AutoCloseable {
      * {@link Event.Drained} when done.
      */
     public void drain(long token, GenerationRecord own) {
-        barriers.drain(token, () -> keepFineMap(own));
+        barriers.drain(token, () -> saveFineMap(own));
     }
 
     /**
@@ -219,7 +228,7 @@ public final class ReplicationEngine implements AutoCloseable {
         barriers.finishWrites();
     }
 
-    private void keepFineMap(GenerationRecord own) {
+    private void saveFineMap(GenerationRecord own) {
         try {
             log.fine().save(own);
         } catch (IOException failed) {
@@ -229,8 +238,8 @@ public final class ReplicationEngine implements AutoCloseable {
 
     /** Accepts changes again after a {@link #drain}. */
     public void reopen() {
-        log.act(sender, log.fine()::discard);
-        sender.locked(barriers::lift);
+        log.runLocked(sender, log.fine()::discard);
+        sender.locked(barriers::cancelDrain);
     }
 
     /**
@@ -240,12 +249,12 @@ public final class ReplicationEngine implements AutoCloseable {
      * @param own the durable generation record
      */
     public void track(int number, GenerationRecord own) {
-        log.act(sender, () -> log.track(number, own, sender));
+        log.runLocked(sender, () -> log.track(number, own, sender));
     }
 
     /** Deletes logs that no generation record points to. */
     public void forgetLogs(GenerationRecord kept) {
-        log.act(sender, () -> log.keep(kept.logs().all()));
+        log.runLocked(sender, () -> log.retainOnly(kept.logs().all()));
     }
 
     /**
@@ -253,7 +262,7 @@ public final class ReplicationEngine implements AutoCloseable {
      * continue without being logged.
      */
     public void degraded() {
-        log.act(sender, log::degrade);
+        log.runLocked(sender, log::degrade);
     }
 
     /**
@@ -277,18 +286,18 @@ public final class ReplicationEngine implements AutoCloseable {
      * @param order where to save the changes that the primary never had; empty if there are none
      */
     public void receive(long session, GenerationRecord own, Optional<QuarantineOrder> order) {
-        log.act(sender, log::follow);
+        log.runLocked(sender, log::follow);
         connection.session(session);
-        following = session;
-        var keeper = new ArrayList<OverwriteListener>();
-        log.act(sender, () -> keeper.add(keeper(order, own)));
-        if (keeper.isEmpty()) {
+        secondarySession = session;
+        var listener = new ArrayList<OverwriteListener>();
+        log.runLocked(sender, () -> listener.add(quarantineListener(order, own)));
+        if (listener.isEmpty()) {
             return; // The state machine ends the session, so nothing is overwritten unsaved.
         }
-        secondary.begin(session, true, keeper.getFirst());
+        secondary.begin(session, true, listener.getFirst());
         Link link = connection.current();
         if (link != null) {
-            resync.offerLogs(session, own, link);
+            resync.sendLogs(session, own, link);
         }
     }
 
@@ -296,28 +305,28 @@ public final class ReplicationEngine implements AutoCloseable {
      * Creates the listener that saves this node's own changes: the logged ones, or whole files if
      * the logs are incomplete.
      */
-    private OverwriteListener keeper(Optional<QuarantineOrder> order, GenerationRecord own)
-            throws IOException {
+    private OverwriteListener quarantineListener(
+            Optional<QuarantineOrder> order, GenerationRecord own) throws IOException {
         if (order.isEmpty()) {
             return OverwriteListener.NONE;
         }
         boolean byFile = order.get().heading().byFile();
-        Extents ours = byFile ? ExtentFiles.everything() : log.changed(own);
+        Extents ours = byFile ? ExtentFiles.everything() : log.localChanges(own);
         return Quarantine.of(order.get(), tree, ours, settings.extentSize());
     }
 
     /** Makes this node send the operations of the session from now on, after a switchover. */
     public void lead(long session) {
-        log.act(sender, log.fine()::end);
-        following = 0;
-        verifications.found().broken();
+        log.runLocked(sender, log.fine()::end);
+        secondarySession = 0;
+        verifications.results().abort();
         secondary.end();
         connection.session(session);
         Link link = connection.current();
         sender.locked(
                 () -> {
                     barriers.forgetCheckpoints();
-                    barriers.lift();
+                    barriers.cancelDrain();
                     sender.open(session, link, false, _ -> {});
                     sender.put(new Signal.Async(settings.acknowledgeOnReceipt()));
                 });
@@ -325,13 +334,13 @@ public final class ReplicationEngine implements AutoCloseable {
 
     /** Makes this node receive the operations of the session from now on, after a switchover. */
     public void follow(long session) {
-        log.act(sender, log::follow);
+        log.runLocked(sender, log::follow);
         sender.locked(
                 () -> {
                     sender.close();
                     sender.rule(Outstanding.Rule.NOTHING);
                 });
-        following = session;
+        secondarySession = session;
         secondary.begin(session, false, OverwriteListener.NONE);
         connection.session(session);
     }
@@ -365,8 +374,8 @@ public final class ReplicationEngine implements AutoCloseable {
 
     /** Ends sending or receiving. */
     public void endSession() {
-        following = 0;
-        verifications.found().broken();
+        secondarySession = 0;
+        verifications.results().abort();
         connection.session(0);
         secondary.end();
         sender.locked(
@@ -446,20 +455,20 @@ public final class ReplicationEngine implements AutoCloseable {
      */
     private void tick() {
         try {
-            look();
+            checkProgress();
         } catch (RuntimeException | Error bug) {
-            Fatal.end(bug);
+            FatalErrors.report(bug);
             throw bug;
         }
     }
 
-    private void look() {
+    private void checkProgress() {
         sender.locked(
                 () -> {
-                    if (!sender.congested()) {
+                    if (!sender.isCongested()) {
                         sender.sendTimes();
                     }
-                    long oldest = sender.flight().outstanding().oldestUnconfirmed();
+                    long oldest = sender.inFlight().outstanding().oldestUnconfirmed();
                     boolean waits = sender.rule() == Outstanding.Rule.PAIRED;
                     if (waits && clock.getAsLong() - oldest > settings.lockTimeoutNanos()) {
                         stall("an operation waits longer than locktimeout");
@@ -479,9 +488,9 @@ public final class ReplicationEngine implements AutoCloseable {
         acknowledge(AckRule.NOTHING);
         endSession();
         secondary.close();
-        sender.locked(barriers::lift);
+        sender.locked(barriers::cancelDrain);
         timer.shutdown();
-        slow.shutdownNow();
-        log.act(sender, log::close);
+        diskExecutor.shutdownNow();
+        log.runLocked(sender, log::close);
     }
 }

@@ -120,7 +120,7 @@ class EndsTest {
     private static boolean settleWaits() {
         return Thread.getAllStackTraces().values().stream()
                 .map(Arrays::toString)
-                .anyMatch(stack -> stack.matches(".*\\.await.*Secondary\\.settled.*"));
+                .anyMatch(stack -> stack.matches(".*\\.await.*Secondary\\.awaitApplied.*"));
     }
 
     private static void made(Pair pair, AtomicInteger files) {

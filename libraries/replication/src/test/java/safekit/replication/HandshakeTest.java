@@ -43,7 +43,7 @@ import safekit.replication.stream.ConnectAttempt;
 import safekit.replication.stream.Endpoint;
 import safekit.replication.stream.Handshake;
 import safekit.replication.stream.HandshakeSeals;
-import safekit.replication.stream.Lanes;
+import safekit.replication.stream.StripedChannel;
 import safekit.replication.stream.Traffic;
 
 /** Who may take the place of the connection that is there: two endpoints on loopback. */
@@ -112,7 +112,7 @@ final class HandshakeTest {
             Handshake to = accepted.poll(10, SECONDS);
             assertThat(to.lane()).isEqualTo(from.lane());
 
-            byte[] sent = new byte[40 * Lanes.STRIPE + 17];
+            byte[] sent = new byte[40 * StripedChannel.STRIPE + 17];
             new Random(23).nextBytes(sent);
             Thread writes = Thread.ofPlatform().start(() -> write(from, sent));
             var got = ByteBuffer.allocate(sent.length);

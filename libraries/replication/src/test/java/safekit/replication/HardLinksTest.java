@@ -148,7 +148,7 @@ class HardLinksTest {
             assertThat(file.certain())
                     .extracting(Entry::name)
                     .containsExactlyInAnyOrder(Name.of("x"), Name.of("y"));
-            assertThat(HardLinks.of(tree, names, List.of(), HardLinks.FEW)).isEmpty();
+            assertThat(HardLinks.of(tree, names, List.of(), HardLinks.MAX_WHILE_BLOCKED)).isEmpty();
         }
     }
 

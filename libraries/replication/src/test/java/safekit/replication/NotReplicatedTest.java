@@ -242,17 +242,17 @@ class NotReplicatedTest {
         assertThat(leftOut(databases, "a/b.mdf")).isFalse();
         assertThat(leftOut(databases, "a/b.ldf")).isFalse();
         assertThat(leftOut(databases, "a/b.txt")).isTrue();
-        assertThat(databases.leavesOut(way("a"), true)).isFalse();
+        assertThat(databases.excludes(way("a"), true)).isFalse();
         Exclusions mixed = rules("!.*\\.mdf$", "^old");
         assertThat(leftOut(mixed, "x.mdf")).isFalse();
         assertThat(leftOut(mixed, "old.mdf")).isTrue();
-        assertThat(mixed.leavesOut(way("old"), true)).isTrue();
+        assertThat(mixed.excludes(way("old"), true)).isTrue();
         assertThat(leftOut(rules("/a/b"), "a/b/c")).isTrue();
         assertThat(leftOut(rules("/a/b"), "a/bc")).isFalse();
     }
 
     private static boolean leftOut(Exclusions rules, String path) {
-        return rules.leavesOut(way(path), false);
+        return rules.excludes(way(path), false);
     }
 
     private static byte[] way(String path) {

@@ -20,7 +20,7 @@ import safekit.linux.file.LowerTree;
 import safekit.replication.quarantine.QuarantineOrder;
 import safekit.replication.quarantine.Quarantines;
 import safekit.replication.quarantine.Restorer;
-import safekit.replication.secondary.OwnFiles;
+import safekit.replication.secondary.FirstResyncQuarantine;
 import safekit.replication.tree.HandleTree;
 
 /** Before a first resync all files of the node are saved, or nothing is. */
@@ -38,7 +38,7 @@ class OwnFilesTest {
 
     private void save(BooleanSupplier cancelled) throws IOException {
         try (LowerTree lower = LowerTree.open(data)) {
-            new OwnFiles(new HandleTree(List.of(lower)), cancelled).save(this::order);
+            new FirstResyncQuarantine(new HandleTree(List.of(lower)), cancelled).save(this::order);
         }
     }
 

@@ -197,7 +197,7 @@ class QuarantineTest {
         for (String file : contents(base.resolve("data")).keySet()) {
             overwritten.unlink(entry(tree, "/" + file));
         }
-        keeper.ends();
+        keeper.resyncEnded();
         Manifest manifest = all.read(all.ids().getFirst());
         assertThat(manifest.kept().values())
                 .extracting(one -> Quarantines.path(manifest, one))

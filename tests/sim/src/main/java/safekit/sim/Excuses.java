@@ -97,7 +97,7 @@ final class Excuses {
     /** Whether this host's peer has the steps that prove its disk to be a reverted one. */
     boolean isKnownToBeReverted(Host host) {
         GenerationRecord peer = world.peer(host).disk.generation;
-        return reverted[host.index] && GenerationComparison.wentBack(host.disk.generation, peer);
+        return reverted[host.index] && GenerationComparison.wasReverted(host.disk.generation, peer);
     }
 
     @Nullable Excuse branch(Host host) {

@@ -92,12 +92,12 @@ public final class ExtentLog {
      *
      * @param sequence counts from 1, without gaps
      */
-    public static void batch(ByteBuffer out, int log, int sequence, List<LogRecord> facts) {
-        Check.that(!facts.isEmpty(), "a batch holds a fact");
+    public static void batch(ByteBuffer out, int log, int sequence, List<LogRecord> records) {
+        Check.that(!records.isEmpty(), "a batch holds a fact");
         int start = out.position();
         var writer = new Writer(out).i32(0).i32(log).i32(sequence).i32(0);
-        for (LogRecord fact : facts) {
-            LogRecordCodec.write(writer, fact);
+        for (LogRecord record : records) {
+            LogRecordCodec.write(writer, record);
         }
         while ((out.position() - start) % 8 != 0) {
             out.put((byte) 0);
@@ -111,9 +111,9 @@ public final class ExtentLog {
     /**
      * Reads the file between the buffer's position and limit.
      *
-     * @param factsMax with more records than this the log says that everything may differ
+     * @param maxRecords with more records than this the log says that everything may differ
      */
-    public static Contents read(ByteBuffer bytes, int factsMax) throws Refused {
+    public static Contents read(ByteBuffer bytes, int maxRecords) throws Refused {
         ByteBuffer file = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
         var in = new Reader(file, false);
         Header header = readHeader(file, in);
@@ -123,8 +123,8 @@ public final class ExtentLog {
         int sequence = 1;
         while (valid(file, at, header.log, sequence)) {
             int length = file.getInt(at);
-            ByteBuffer facts = file.duplicate().limit(at + length).position(at + BATCH_HEADER);
-            LogRecordCodec.readAll(new Reader(facts, newer), extents, factsMax);
+            ByteBuffer records = file.duplicate().limit(at + length).position(at + BATCH_HEADER);
+            LogRecordCodec.readAll(new Reader(records, newer), extents, maxRecords);
             at += length;
             sequence++;
         }

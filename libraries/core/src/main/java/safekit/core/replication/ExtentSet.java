@@ -12,12 +12,12 @@ import safekit.core.base.Check;
  * order in which they were added. Not thread-safe.
  */
 final class ExtentSet {
-    private static final int FIRST = 16;
+    private static final int INITIAL_CAPACITY = 16;
 
-    private long[] numbers = new long[FIRST];
-    private int[] generations = new int[FIRST];
-    private long[] extents = new long[FIRST];
-    private int[] table = new int[2 * FIRST];
+    private long[] numbers = new long[INITIAL_CAPACITY];
+    private int[] generations = new int[INITIAL_CAPACITY];
+    private long[] extents = new long[INITIAL_CAPACITY];
+    private int[] table = new int[2 * INITIAL_CAPACITY];
     private int size;
 
     int size() {

@@ -29,9 +29,9 @@ public final class ExtentTracker {
     private static final int FRESH_MAX = 1_000_000;
 
     private final int extentSize;
-    private final int factsMax;
+    private final int maxRecords;
     private final TreeMap<Integer, Extents> logs = new TreeMap<>();
-    private Extents now = new Extents();
+    private Extents currentLog = new Extents();
     private ExtentSet fresh = new ExtentSet();
     private int current;
 
@@ -39,14 +39,14 @@ public final class ExtentTracker {
      * Starts with an empty log.
      *
      * @param extentSize the size of an extent in bytes, a multiple of 4096
-     * @param factsMax with more records than this a log says that everything may differ
+     * @param maxRecords with more records than this a log says that everything may differ
      */
-    public ExtentTracker(int extentSize, int factsMax, int firstLog) {
+    public ExtentTracker(int extentSize, int maxRecords, int firstLog) {
         Check.that(
                 extentSize > 0 && extentSize % FineMap.BLOCK == 0,
                 "an extent is a multiple of 4096 bytes");
         this.extentSize = extentSize;
-        this.factsMax = factsMax;
+        this.maxRecords = maxRecords;
         begin(firstLog);
     }
 
@@ -62,7 +62,7 @@ public final class ExtentTracker {
 
     /** How many extents the current log lists one by one. */
     public int extents() {
-        return now.extents();
+        return currentLog.extents();
     }
 
     /** Adds a log that was read from its file after a start. It is not written any more. */
@@ -78,7 +78,7 @@ public final class ExtentTracker {
         }
         long last = last(offset, length);
         for (long extent = offset / extentSize; extent <= last; extent++) {
-            if (!now.contains(number, generation, extent)) {
+            if (!currentLog.contains(number, generation, extent)) {
                 return false;
             }
         }
@@ -87,10 +87,10 @@ public final class ExtentTracker {
 
     /**
      * Records that a file was created under this name, or without a name. It is {@linkplain
-     * #fresh(FileId) fresh} if the current log covers that name. This is checked after the change,
-     * because a checkpoint may have switched the log meanwhile.
+     * #isFresh(FileId) fresh} if the current log covers that name. This is checked after the
+     * change, because a checkpoint may have switched the log meanwhile.
      */
-    public void made(FileId file, Optional<Entry> as) {
+    public void fileCreated(FileId file, Optional<Entry> as) {
         boolean found = as.isEmpty() || covers(new LogRecord.NameOf(as.get()));
         if (found && fresh.size() < FRESH_MAX) {
             fresh.add(file.number(), file.generation(), 0);
@@ -98,25 +98,25 @@ public final class ExtentTracker {
     }
 
     /** Whether this file needs no log records, except for its location when it is renamed. */
-    public boolean fresh(FileId file) {
+    public boolean isFresh(FileId file) {
         return fresh.find(file.number(), file.generation(), 0) >= 0;
     }
 
     /** Whether the names in the current log lead from a replicated directory to this file. */
-    public boolean leadsTo(FileId file) {
-        return file.isRoot() || now.everything() || now.nodes().containsKey(file);
+    public boolean hasPathTo(FileId file) {
+        return file.isRoot() || currentLog.everything() || currentLog.nodes().containsKey(file);
     }
 
     /**
      * Whether this record is in the current log, or need not be. The place of each file is needed
      * once, also that of a fresh directory, because old files may have moved there.
      */
-    public boolean covers(LogRecord fact) {
-        if (now.everything()) {
+    public boolean covers(LogRecord record) {
+        if (currentLog.everything()) {
             return true;
         }
-        return switch (fact) {
-            case LogRecord.Node(var file, var entry) -> entry.equals(now.nodes().get(file));
+        return switch (record) {
+            case LogRecord.Node(var file, var entry) -> entry.equals(currentLog.nodes().get(file));
             case LogRecord.Data(var file, long first, long count) ->
                     covers(
                             file.number(),
@@ -124,11 +124,13 @@ public final class ExtentTracker {
                             first * extentSize,
                             count * extentSize);
             case LogRecord.Tail(var file, long first) -> {
-                Long known = now.tails().get(file);
-                yield fresh(file) || (known != null && known <= first);
+                Long known = currentLog.tails().get(file);
+                yield isFresh(file) || (known != null && known <= first);
             }
-            case LogRecord.AttributesOf(var file) -> fresh(file) || now.containsAttributes(file);
-            case LogRecord.NameOf(var entry) -> fresh(entry.parent()) || now.contains(entry);
+            case LogRecord.AttributesOf(var file) ->
+                    isFresh(file) || currentLog.containsAttributes(file);
+            case LogRecord.NameOf(var entry) ->
+                    isFresh(entry.parent()) || currentLog.contains(entry);
             case LogRecord.Everything() -> false;
         };
     }
@@ -137,14 +139,14 @@ public final class ExtentTracker {
      * What must be in the current log before this write passes. The place of the file comes first.
      */
     public List<LogRecord> missing(FileId file, long offset, long length) {
-        var facts = new ArrayList<LogRecord>();
-        long last = fresh(file) ? -1 : last(offset, length);
+        var records = new ArrayList<LogRecord>();
+        long last = isFresh(file) ? -1 : last(offset, length);
         for (long extent = offset / extentSize; extent <= last; extent++) {
-            if (!now.contains(file.number(), file.generation(), extent)) {
-                facts.add(new LogRecord.Data(file, extent, 1));
+            if (!currentLog.contains(file.number(), file.generation(), extent)) {
+                records.add(new LogRecord.Data(file, extent, 1));
             }
         }
-        return bounded(facts);
+        return bounded(records);
     }
 
     /**
@@ -152,28 +154,28 @@ public final class ExtentTracker {
      * everything may differ.
      */
     public List<LogRecord> missing(List<LogRecord> wanted) {
-        var facts = new ArrayList<LogRecord>();
-        for (LogRecord fact : wanted) {
-            if (!covers(fact)) {
-                facts.add(fact);
+        var records = new ArrayList<LogRecord>();
+        for (LogRecord record : wanted) {
+            if (!covers(record)) {
+                records.add(record);
             }
         }
-        return bounded(facts);
+        return bounded(records);
     }
 
-    private List<LogRecord> bounded(List<LogRecord> facts) {
-        boolean full = !facts.isEmpty() && now.size() + facts.size() > factsMax;
-        return full ? List.of(new LogRecord.Everything()) : facts;
+    private List<LogRecord> bounded(List<LogRecord> records) {
+        boolean full = !records.isEmpty() && currentLog.size() + records.size() > maxRecords;
+        return full ? List.of(new LogRecord.Everything()) : records;
     }
 
     /**
      * Records that these records are in this log on the disk. If the log was dropped meanwhile,
      * nothing changes.
      */
-    public void logged(int log, List<LogRecord> facts) {
+    public void logged(int log, List<LogRecord> records) {
         Extents extents = logs.get(log);
         if (extents != null) {
-            facts.forEach(extents::add);
+            records.forEach(extents::add);
         }
     }
 
@@ -186,7 +188,7 @@ public final class ExtentTracker {
     /**
      * Drops all logs but these and the current one, because the generation record names no others.
      */
-    public void keep(List<Integer> numbers) {
+    public void retainOnly(List<Integer> numbers) {
         logs.keySet().removeIf(log -> log != current && !numbers.contains(log));
     }
 
@@ -212,9 +214,9 @@ public final class ExtentTracker {
     private void begin(int log) {
         Check.that(!logs.containsKey(log), "a log is begun once");
         current = log;
-        now = new Extents();
+        currentLog = new Extents();
         fresh = new ExtentSet();
-        logs.put(log, now);
+        logs.put(log, currentLog);
     }
 
     private long last(long offset, long length) {

@@ -71,12 +71,12 @@ public final class Extents {
     }
 
     /** Adds one record. */
-    public void add(LogRecord fact) {
+    public void add(LogRecord record) {
         if (everything) {
             return;
         }
-        switch (fact) {
-            case LogRecord.Node(var file, var entry) -> place(file, entry);
+        switch (record) {
+            case LogRecord.Node(var file, var entry) -> setLocation(file, entry);
             case LogRecord.Data(var file, long first, long count) -> {
                 for (long extent = first; extent < first + count; extent++) {
                     data.add(file.number(), file.generation(), extent);
@@ -89,7 +89,7 @@ public final class Extents {
         }
     }
 
-    private void place(FileId file, Entry entry) {
+    private void setLocation(FileId file, Entry entry) {
         Entry last = nodes.put(file, entry);
         if (last != null && !last.equals(entry)) {
             before.putIfAbsent(file, last);
@@ -107,8 +107,8 @@ public final class Extents {
         }
         data.addAll(other.data);
         other.tails.forEach((file, first) -> tails.merge(file, first, Math::min));
-        other.before.forEach(this::place);
-        other.nodes.forEach(this::place);
+        other.before.forEach(this::setLocation);
+        other.nodes.forEach(this::setLocation);
         names.addAll(other.names);
         attributes.addAll(other.attributes);
     }
@@ -154,7 +154,7 @@ public final class Extents {
      * For files that have moved: where they were at first, if that is known. The other node may
      * still have them there.
      */
-    public SortedMap<FileId, Entry> before() {
+    public SortedMap<FileId, Entry> originalLocations() {
         return Collections.unmodifiableSortedMap(before);
     }
 
@@ -224,7 +224,7 @@ public final class Extents {
     }
 
     /** The records in an order in which they can be written down and read again. */
-    public List<LogRecord> facts() {
+    public List<LogRecord> records() {
         var all = new ArrayList<LogRecord>();
         if (everything) {
             all.add(new LogRecord.Everything());
@@ -255,16 +255,16 @@ public final class Extents {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Extents extents && facts().equals(extents.facts());
+        return other instanceof Extents extents && records().equals(extents.records());
     }
 
     @Override
     public int hashCode() {
-        return facts().hashCode();
+        return records().hashCode();
     }
 
     @Override
     public String toString() {
-        return everything ? "everything" : facts().toString();
+        return everything ? "everything" : records().toString();
     }
 }

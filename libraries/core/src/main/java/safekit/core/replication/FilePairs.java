@@ -10,7 +10,7 @@ import java.util.Optional;
  * The roots of replicated directories are never stored. Not thread-safe.
  */
 public final class FilePairs {
-    private static final int FIRST = 64;
+    private static final int INITIAL_CAPACITY = 64;
     private static final int NONE = -1;
 
     private static final int PAGE_PAIRS = 1024;
@@ -28,9 +28,9 @@ public final class FilePairs {
      * A hash table for each side finds a pair: it holds the pair's position plus one; 0 means that
      * the slot is free.
      */
-    private int[] byTheirs = new int[2 * FIRST];
+    private int[] byTheirs = new int[2 * INITIAL_CAPACITY];
 
-    private int[] byOurs = new int[2 * FIRST];
+    private int[] byOurs = new int[2 * INITIAL_CAPACITY];
     private int size;
 
     public FilePairs() {}
@@ -41,7 +41,7 @@ public final class FilePairs {
     }
 
     /** Whether this file of the other node is remembered. */
-    public boolean knows(FileId their) {
+    public boolean contains(FileId their) {
         return position(their) != NONE;
     }
 
@@ -67,8 +67,8 @@ public final class FilePairs {
      */
     public void put(FileId their, FileId our) {
         remove(their);
-        theirs(our).ifPresent(this::part);
-        makeRoom();
+        theirs(our).ifPresent(this::unpair);
+        ensureCapacity();
         set(size, THEIRS, their.number());
         set(size, OURS, our.number());
         set(
@@ -81,7 +81,7 @@ public final class FilePairs {
     }
 
     /** Records that a file of the other node has lost its partner here. It is still remembered. */
-    public void part(FileId their) {
+    public void unpair(FileId their) {
         int at = position(their);
         if (at != NONE && get(at, OURS) != 0) {
             free(false, ourSlot(get(at, OURS), ourGeneration(at)));
@@ -93,7 +93,7 @@ public final class FilePairs {
     public void remove(FileId their) {
         int at = position(their);
         if (at != NONE) {
-            part(their);
+            unpair(their);
             free(true, theirSlot(their.number(), their.generation()));
             move(size - 1, at);
             size--;
@@ -101,7 +101,7 @@ public final class FilePairs {
     }
 
     /** Forgets all files of the other node that have no partner here. */
-    public void removeParted() {
+    public void removeUnpaired() {
         for (int at = size - 1; at >= 0; at--) {
             if (get(at, OURS) == 0) {
                 remove(new FileId(get(at, THEIRS), theirGeneration(at)));
@@ -174,16 +174,16 @@ public final class FilePairs {
         table[hole] = 0;
     }
 
-    private void makeRoom() {
+    private void ensureCapacity() {
         if (size == pages.size() * PAGE_PAIRS) {
             pages.add(new long[PAGE_PAIRS * WORDS]);
         }
         if (3L * (size + 1) > 2L * byTheirs.length) {
-            int places = 2 * byTheirs.length;
+            int slots = 2 * byTheirs.length;
             byTheirs = new int[0]; // Frees the old tables before the new ones are allocated.
             byOurs = byTheirs;
-            byTheirs = new int[places];
-            byOurs = new int[places];
+            byTheirs = new int[slots];
+            byOurs = new int[slots];
             for (int at = 0; at < size; at++) {
                 byTheirs[theirSlot(get(at, THEIRS), theirGeneration(at))] = at + 1;
                 if (get(at, OURS) != 0) {

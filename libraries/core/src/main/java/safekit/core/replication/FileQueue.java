@@ -8,10 +8,10 @@ import java.util.Optional;
  * thread-safe.
  */
 public final class FileQueue {
-    private static final int FIRST = 64;
+    private static final int INITIAL_CAPACITY = 64;
 
-    private long[] numbers = new long[FIRST];
-    private int[] generations = new int[FIRST];
+    private long[] numbers = new long[INITIAL_CAPACITY];
+    private int[] generations = new int[INITIAL_CAPACITY];
     private int front;
     private int size;
 

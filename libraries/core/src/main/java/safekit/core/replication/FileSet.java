@@ -6,10 +6,10 @@ package safekit.core.replication;
  * of replicated directories are never in here. Not thread-safe.
  */
 public final class FileSet {
-    private static final int FIRST = 64;
+    private static final int INITIAL_CAPACITY = 64;
 
-    private long[] numbers = new long[FIRST];
-    private int[] generations = new int[FIRST];
+    private long[] numbers = new long[INITIAL_CAPACITY];
+    private int[] generations = new int[INITIAL_CAPACITY];
     private int size;
 
     public FileSet() {}
@@ -60,8 +60,8 @@ public final class FileSet {
 
     /** Removes all files and gives the memory back. */
     public void clear() {
-        numbers = new long[FIRST];
-        generations = new int[FIRST];
+        numbers = new long[INITIAL_CAPACITY];
+        generations = new int[INITIAL_CAPACITY];
         size = 0;
     }
 

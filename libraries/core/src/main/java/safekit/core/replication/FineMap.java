@@ -42,7 +42,7 @@ public final class FineMap {
      * Continues the map with another log. Tracked extents stay tracked, and these others are
      * unknown. The caller must no longer change them.
      */
-    public void beyond(Extents others) {
+    public void setUnknown(Extents others) {
         unknown = others;
     }
 

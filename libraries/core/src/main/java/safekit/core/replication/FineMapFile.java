@@ -36,19 +36,19 @@ public final class FineMapFile {
      * @param dataId the id of the data
      * @param logs the logs of changes whose extents the map describes
      */
-    public record Belonging(long dataId, List<Integer> logs) {
-        public Belonging {
+    public record Identity(long dataId, List<Integer> logs) {
+        public Identity {
             logs = List.copyOf(logs);
         }
     }
 
     /** The bytes of the file. */
-    public static byte[] write(FineMap map, Belonging belonging) {
+    public static byte[] write(FineMap map, Identity identity) {
         List<Extent> extents = map.extents();
         var file = ByteBuffer.allocate(size(map, extents));
         var out = new Writer(file).i32(MAGIC).u16(VERSION).u16(OLDEST);
-        out.i32(map.extentSize()).i32(FineMap.BLOCK).u64(belonging.dataId);
-        out.ints(belonging.logs, LOGS_MAX);
+        out.i32(map.extentSize()).i32(FineMap.BLOCK).u64(identity.dataId);
+        out.ints(identity.logs, LOGS_MAX);
         out.i32(extents.size());
         for (Extent extent : extents) {
             Fields.file(out, extent.file()).varint(extent.number());
@@ -92,8 +92,7 @@ public final class FineMapFile {
      *
      * @param extentsMax how many extents the file may contain
      */
-    public static FineMap read(ByteBuffer bytes, Belonging expected, int extentsMax)
-            throws Refused {
+    public static FineMap read(ByteBuffer bytes, Identity expected, int extentsMax) throws Refused {
         ByteBuffer file = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
         var head = new Reader(file, false);
         int magic = head.i32("magic");
@@ -114,17 +113,17 @@ public final class FineMapFile {
         return map;
     }
 
-    private static FineMap content(Reader in, Belonging expected, int extentsMax) throws Refused {
+    private static FineMap content(Reader in, Identity expected, int extentsMax) throws Refused {
         int extentSize = in.count32("extent size", 1 << 30);
         int block = in.i32("block size");
         if (block != FineMap.BLOCK || extentSize == 0 || extentSize % block != 0) {
             throw in.malformed("sizes", extentSize + " and " + block, "a multiple of 4096, 4096");
         }
-        var belonging = new Belonging(in.u64("data id"), in.ints("logs", LOGS_MAX));
-        if (!belonging.equals(expected)) {
+        var identity = new Identity(in.u64("data id"), in.ints("logs", LOGS_MAX));
+        if (!identity.equals(expected)) {
             throw new Refused(
                     Refusal.Reason.FOREIGN_MODULE,
-                    "the fine map belongs to %s, expected %s".formatted(belonging, expected));
+                    "the fine map belongs to %s, expected %s".formatted(identity, expected));
         }
         int count = in.count32("extents", extentsMax);
         var map = new FineMap(extentSize, extentsMax, new Extents());

@@ -19,8 +19,8 @@ final class LogRecordCodec {
 
     private LogRecordCodec() {}
 
-    static void write(Writer out, LogRecord fact) {
-        switch (fact) {
+    static void write(Writer out, LogRecord record) {
+        switch (record) {
             case LogRecord.Node(var file, var entry) ->
                     Fields.entry(Fields.file(out.u8(NODE), file), entry);
             case LogRecord.Data(var file, long first, long count) ->
@@ -34,15 +34,15 @@ final class LogRecordCodec {
     }
 
     /**
-     * Adds all records to {@code extents}. With more than {@code factsMax} everything may differ.
+     * Adds all records to {@code extents}. With more than {@code maxRecords} everything may differ.
      */
-    static void readAll(Reader in, Extents extents, int factsMax) throws Refused {
+    static void readAll(Reader in, Extents extents, int maxRecords) throws Refused {
         while (in.remaining() > 0) {
             int kind = in.u8("kind of fact");
             switch (kind) {
                 case PADDING -> {}
                 case NODE -> extents.add(new LogRecord.Node(Fields.file(in), Fields.entry(in)));
-                case DATA -> data(in, extents, factsMax);
+                case DATA -> data(in, extents, maxRecords);
                 case TAIL -> extents.add(new LogRecord.Tail(Fields.file(in), in.varint("extent")));
                 case ATTRIBUTES -> extents.add(new LogRecord.AttributesOf(Fields.file(in)));
                 case NAME -> extents.add(new LogRecord.NameOf(Fields.entry(in)));
@@ -55,7 +55,7 @@ final class LogRecordCodec {
                     return;
                 }
             }
-            if (extents.size() > factsMax) {
+            if (extents.size() > maxRecords) {
                 extents.addEverything();
             }
             if (extents.everything()) {
@@ -64,14 +64,14 @@ final class LogRecordCodec {
         }
     }
 
-    private static void data(Reader in, Extents extents, int factsMax) throws Refused {
+    private static void data(Reader in, Extents extents, int maxRecords) throws Refused {
         FileId file = Fields.file(in);
         long first = in.varint("extent");
         long count = in.varint("extents");
         if (count == 0 || first > Long.MAX_VALUE - count) {
             throw in.malformed("extents", "" + count, "at least one, all below 2^63");
         }
-        if (count > factsMax) {
+        if (count > maxRecords) {
             extents.addEverything();
         } else {
             extents.add(new LogRecord.Data(file, first, count));

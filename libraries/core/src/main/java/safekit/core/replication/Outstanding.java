@@ -31,7 +31,7 @@ public final class Outstanding {
     public static final long NONE = 0;
 
     private static final int LOCAL = 1;
-    private static final int TRAVELS = 2;
+    private static final int SENT = 2;
     private static final int QUEUED = 4;
     private static final int TAKEN = 8;
     private static final int FAILED = 16;
@@ -79,7 +79,7 @@ public final class Outstanding {
     }
 
     /** How many more changes can begin. */
-    public int room() {
+    public int freeSlots() {
         return (int) (mask + 1 - (next - oldest));
     }
 
@@ -120,7 +120,7 @@ public final class Outstanding {
         starts[index(sequence)] = now;
         sizes[index(sequence)] = bytes;
         windows[index(sequence)] = window;
-        states[index(sequence)] = open ? bits | TRAVELS : 0;
+        states[index(sequence)] = open ? bits | SENT : 0;
         unsent += open ? 0 : 1;
         return sequence;
     }
@@ -130,7 +130,7 @@ public final class Outstanding {
         Check.that(sequence >= oldest && sequence < next, "an operation that is done has begun");
         Check.that((states[index(sequence)] & LOCAL) == 0, "an operation is done once");
         states[index(sequence)] |= LOCAL;
-        unsent -= (states[index(sequence)] & TRAVELS) == 0 ? 1 : 0;
+        unsent -= (states[index(sequence)] & SENT) == 0 ? 1 : 0;
         offer(sequence);
         release();
     }
@@ -177,8 +177,8 @@ public final class Outstanding {
         open = false;
         for (long sequence = oldest; sequence < next; sequence++) {
             int i = index(sequence);
-            if ((states[i] & TRAVELS) != 0) {
-                states[i] &= ~TRAVELS;
+            if ((states[i] & SENT) != 0) {
+                states[i] &= ~SENT;
                 unsent += (states[i] & LOCAL) == 0 ? 1 : 0;
             }
         }
@@ -235,7 +235,7 @@ public final class Outstanding {
      */
     public long sentAt(long sequence) {
         int i = index(sequence);
-        return (states[i] & (TRAVELS | EARLY)) == TRAVELS ? starts[i] : NONE;
+        return (states[i] & (SENT | EARLY)) == SENT ? starts[i] : NONE;
     }
 
     /**
@@ -373,7 +373,7 @@ public final class Outstanding {
 
     private boolean remote(long sequence) {
         int state = states[index(sequence)];
-        if ((state & TRAVELS) == 0) {
+        if ((state & SENT) == 0) {
             return true;
         }
         return sequence <= confirmed && ((state & SYNC) == 0 || (state & REMOTE_SYNCED) != 0);

@@ -37,7 +37,7 @@ public final class Receiver {
 
     /** Begins a frame of changes. Refuses another session and a missing change. */
     public void frame(long frameSession, long sequence) throws Refused {
-        bound(frameSession);
+        checkSession(frameSession);
         if (epochs.isEmpty() || sequence != received + 1) {
             throw new Refused(
                     Refusal.Reason.OUT_OF_ORDER,
@@ -55,7 +55,7 @@ public final class Receiver {
 
     /** Records that the sender begins a checkpoint, and refuses one that is out of order. */
     public void checkpoint(long frameSession, long number, long after) throws Refused {
-        bound(frameSession);
+        checkSession(frameSession);
         boolean follows =
                 epochs.isEmpty()
                         ? received == 0
@@ -101,7 +101,7 @@ public final class Receiver {
 
     /** Forgets the checkpoints before this one, because everything before it is on both disks. */
     public void retire(long frameSession, long number) throws Refused {
-        bound(frameSession);
+        checkSession(frameSession);
         boolean known = false;
         for (Epoch epoch : epochs) {
             known |= epoch.number == number && epoch.synced;
@@ -148,7 +148,7 @@ public final class Receiver {
         return applied == received;
     }
 
-    private void bound(long frameSession) throws Refused {
+    private void checkSession(long frameSession) throws Refused {
         if (frameSession != session) {
             throw new Refused(
                     Refusal.Reason.WRONG_SESSION,

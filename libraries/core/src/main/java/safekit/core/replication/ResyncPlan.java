@@ -48,11 +48,11 @@ public final class ResyncPlan {
      * What one node knows about its changes. The receiver's file ids are translated to the
      * sender's.
      */
-    public record Knowledge(Extents changes, Extents activity) {}
+    public record NodeLogs(Extents changes, Extents activity) {}
 
     /** Plans a copy. */
     public static ResyncPlan of(
-            GenerationComparison.Copy copy, Knowledge sender, Knowledge receiver) {
+            GenerationComparison.Copy copy, NodeLogs sender, NodeLogs receiver) {
         var all = new Extents();
         switch (copy) {
             case EVERYTHING, SINCE_DATE -> all.addEverything();
@@ -82,8 +82,8 @@ public final class ResyncPlan {
             directories.add(entry.parent());
         }
         var byFile = new TreeMap<FileId, List<Work>>();
-        for (LogRecord fact : all.facts()) {
-            if (fact instanceof LogRecord.Data(var file, long first, long count)) {
+        for (LogRecord record : all.records()) {
+            if (record instanceof LogRecord.Data(var file, long first, long count)) {
                 data(byFile, all.tails().get(file), new Data(file, first, count));
             }
         }
@@ -133,7 +133,7 @@ public final class ResyncPlan {
     }
 
     /** The path where the logs last knew this file; empty when they do not say all of it. */
-    public Optional<Path> way(FileId file) {
+    public Optional<Path> loggedPath(FileId file) {
         return known.path(file);
     }
 
@@ -152,7 +152,7 @@ public final class ResyncPlan {
      */
     public List<Moved> moved() {
         var pending = new TreeMap<Entry, Moved>();
-        known.before()
+        known.originalLocations()
                 .forEach(
                         (file, from) -> {
                             Entry to = known.nodes().get(file);

@@ -141,7 +141,7 @@ class ExtentTrackerTest {
         tracker.switchTo(6);
         assertThat(tracker.union(List.of(3, 5)).everything()).isFalse();
         assertThat(tracker.union(List.of(3, 4)).everything()).isTrue();
-        tracker.keep(List.of(5));
+        tracker.retainOnly(List.of(5));
         assertThat(tracker.logs()).containsExactly(5, 6);
         assertThat(new TreeSet<>(tracker.logs())).contains(tracker.current());
         assertThat(tracker.union(List.of(3)).everything()).isTrue();
@@ -166,9 +166,9 @@ class ExtentTrackerTest {
         ExtentTracker tracker = naming(x);
         var directory = new FileId(11, 0);
         var file = new FileId(12, 0);
-        tracker.made(directory, Optional.of(x));
-        tracker.made(file, Optional.of(name(directory, "y")));
-        assertThat(tracker.fresh(file)).isTrue();
+        tracker.fileCreated(directory, Optional.of(x));
+        tracker.fileCreated(file, Optional.of(name(directory, "y")));
+        assertThat(tracker.isFresh(file)).isTrue();
         assertThat(tracker.covers(12, 0, 5L * EXTENT, 1)).isTrue();
         assertThat(
                         tracker.missing(
@@ -185,8 +185,8 @@ class ExtentTrackerTest {
     void what_is_made_under_a_name_that_the_log_lacks_is_logged() {
         ExtentTracker tracker = naming(name(OLD, "x"));
         var file = new FileId(12, 0);
-        tracker.made(file, Optional.of(name(OLD, "y")));
-        assertThat(tracker.fresh(file)).isFalse();
+        tracker.fileCreated(file, Optional.of(name(OLD, "y")));
+        assertThat(tracker.isFresh(file)).isFalse();
         assertThat(tracker.covers(12, 0, 0, 1)).isFalse();
     }
 
@@ -195,9 +195,9 @@ class ExtentTrackerTest {
         Entry x = name(OLD, "x");
         ExtentTracker tracker = naming(x);
         var file = new FileId(12, 0);
-        tracker.made(file, Optional.of(x));
+        tracker.fileCreated(file, Optional.of(x));
         tracker.switchTo(2);
-        assertThat(tracker.fresh(file)).isFalse();
+        assertThat(tracker.isFresh(file)).isFalse();
         assertThat(tracker.covers(12, 0, 0, 1)).isFalse();
     }
 
@@ -206,11 +206,11 @@ class ExtentTrackerTest {
         Entry x = name(OLD, "x");
         ExtentTracker tracker = naming(x);
         var directory = new FileId(11, 0);
-        tracker.made(directory, Optional.of(x));
+        tracker.fileCreated(directory, Optional.of(x));
         var node = new LogRecord.Node(directory, x);
         assertThat(tracker.missing(List.of(node))).containsExactly(node);
-        assertThat(tracker.leadsTo(directory)).isFalse();
+        assertThat(tracker.hasPathTo(directory)).isFalse();
         tracker.logged(1, List.of(node));
-        assertThat(tracker.leadsTo(directory)).isTrue();
+        assertThat(tracker.hasPathTo(directory)).isTrue();
     }
 }

@@ -47,7 +47,7 @@ class ExtentsTest {
                     Extents extents = Facts.of(facts);
                     Collections.shuffle(facts, random);
                     assertThat(Facts.of(facts)).isEqualTo(extents);
-                    assertThat(Facts.of(extents.facts())).isEqualTo(extents);
+                    assertThat(Facts.of(extents.records())).isEqualTo(extents);
                 });
     }
 
@@ -85,7 +85,7 @@ class ExtentsTest {
                     extents.add(7, 0, 7);
                     extents.addAll(Facts.of(more));
                     assertThat(extents.size()).isZero();
-                    assertThat(extents.facts()).containsExactly(new LogRecord.Everything());
+                    assertThat(extents.records()).containsExactly(new LogRecord.Everything());
                     assertThat(extents.contains(7, 0, 7)).isTrue();
                     assertThat(extents.contains(Facts.entry(random))).isTrue();
                     Extents union = Facts.of(more);

@@ -129,7 +129,7 @@ class FileTablesTest {
                         FileId their = some(random);
                         switch (random.nextInt(8)) {
                             case 0 -> {
-                                pairs.part(their);
+                                pairs.unpair(their);
                                 model.part(their);
                             }
                             case 1 -> {
@@ -143,7 +143,7 @@ class FileTablesTest {
                             }
                         }
                         if (random.nextInt(500) == 0) {
-                            pairs.removeParted();
+                            pairs.removeUnpaired();
                             model.ours.values().removeIf(Optional::isEmpty);
                         }
                         same(pairs, model, some(random));
@@ -154,7 +154,7 @@ class FileTablesTest {
 
     private static void same(FilePairs pairs, Model model, FileId file) {
         assertThat(pairs.size()).isEqualTo(model.ours.size());
-        assertThat(pairs.knows(file)).isEqualTo(model.ours.containsKey(file));
+        assertThat(pairs.contains(file)).isEqualTo(model.ours.containsKey(file));
         assertThat(pairs.ours(file)).isEqualTo(model.ours.getOrDefault(file, Optional.empty()));
         assertThat(pairs.theirs(file)).isEqualTo(Optional.ofNullable(model.theirs.get(file)));
     }

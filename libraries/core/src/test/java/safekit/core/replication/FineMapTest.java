@@ -16,7 +16,7 @@ import safekit.core.protocol.bytes.Seeds;
 
 class FineMapTest {
     private static final int EXTENT = 100 * FineMap.BLOCK;
-    private static final FineMapFile.Belonging OURS = new FineMapFile.Belonging(5, List.of(1, 2));
+    private static final FineMapFile.Identity OURS = new FineMapFile.Identity(5, List.of(1, 2));
 
     private static FineMap map(Random random, Set<Long> blocks) {
         var map = new FineMap(EXTENT, 1000, new Extents());
@@ -79,7 +79,7 @@ class FineMapTest {
         var logged = new Extents();
         logged.add(1, 0, 0);
         logged.add(1, 0, 1);
-        after.beyond(logged);
+        after.setUnknown(logged);
         after.written(1, 0, FineMap.BLOCK, 1);
         after.written(1, 0, EXTENT, 1);
         after.written(1, 0, 2L * EXTENT, 1);
@@ -105,7 +105,7 @@ class FineMapTest {
     void a_file_of_other_data_or_other_logs_or_with_any_damage_is_refused() {
         var random = new Random(1);
         byte[] file = FineMapFile.write(map(random, new TreeSet<>()), OURS);
-        var other = new FineMapFile.Belonging(6, List.of(1, 2));
+        var other = new FineMapFile.Identity(6, List.of(1, 2));
         assertThatThrownBy(() -> FineMapFile.read(ByteBuffer.wrap(file), other, 1000))
                 .isInstanceOf(Refused.class)
                 .hasMessageContaining("belongs to");

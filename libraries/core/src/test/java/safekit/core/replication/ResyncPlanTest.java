@@ -6,19 +6,19 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import safekit.core.ha.generation.GenerationComparison.Copy;
 import safekit.core.protocol.bytes.Seeds;
-import safekit.core.replication.ResyncPlan.Knowledge;
+import safekit.core.replication.ResyncPlan.NodeLogs;
 
 class ResyncPlanTest {
     private static final FileId ROOT = FileId.root(0);
     private static final FileId DIRECTORY = new FileId(10, 0);
     private static final FileId FILE = new FileId(11, 0);
 
-    private static Knowledge nothing() {
-        return new Knowledge(new Extents(), new Extents());
+    private static NodeLogs nothing() {
+        return new NodeLogs(new Extents(), new Extents());
     }
 
-    private static Knowledge changes(LogRecord... facts) {
-        return new Knowledge(Facts.of(List.of(facts)), new Extents());
+    private static NodeLogs changes(LogRecord... facts) {
+        return new NodeLogs(Facts.of(List.of(facts)), new Extents());
     }
 
     @Test
@@ -48,10 +48,9 @@ class ResyncPlanTest {
         Seeds.each(
                 200,
                 random -> {
-                    var sender =
-                            new Knowledge(Facts.extents(random, 20), Facts.extents(random, 20));
+                    var sender = new NodeLogs(Facts.extents(random, 20), Facts.extents(random, 20));
                     var receiver =
-                            new Knowledge(Facts.extents(random, 20), Facts.extents(random, 20));
+                            new NodeLogs(Facts.extents(random, 20), Facts.extents(random, 20));
                     covers(
                             Copy.ACTIVITIES,
                             sender,
@@ -75,8 +74,7 @@ class ResyncPlanTest {
                 });
     }
 
-    private static void covers(
-            Copy copy, Knowledge sender, Knowledge receiver, Extents... expected) {
+    private static void covers(Copy copy, NodeLogs sender, NodeLogs receiver, Extents... expected) {
         List<ResyncPlan.Work> work = ResyncPlan.of(copy, sender, receiver).work();
         assertThat(work).isEqualTo(ResyncPlan.of(copy, sender, receiver).work());
         var planned = new Extents();

@@ -17,10 +17,10 @@ final class FreeSpace {
      */
     private static final long SHORT = 1L << 30;
 
-    private static final long BETWEEN_LOOKS = 16 << 20;
+    private static final long CHECK_INTERVAL_BYTES = 16 << 20;
 
     private final LowerTree tree;
-    private long untilLook;
+    private long untilCheck;
     private boolean isShort;
 
     FreeSpace(LowerTree tree) {
@@ -29,10 +29,10 @@ final class FreeSpace {
 
     /** Whether space is short for a write of this size. */
     boolean isShort(long bytes) {
-        untilLook -= bytes;
-        if (untilLook < 0) {
-            untilLook = BETWEEN_LOOKS;
-            isShort = bytes > BETWEEN_LOOKS || available() < SHORT;
+        untilCheck -= bytes;
+        if (untilCheck < 0) {
+            untilCheck = CHECK_INTERVAL_BYTES;
+            isShort = bytes > CHECK_INTERVAL_BYTES || available() < SHORT;
         }
         return isShort;
     }

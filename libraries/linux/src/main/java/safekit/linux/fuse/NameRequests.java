@@ -210,7 +210,7 @@ final class NameRequests {
             }
             // After an exchange both files still have a name.
             boolean lost = result == 0 && (flags & EXCHANGE_NAMES) == 0;
-            letGo(replaced, lost && x.change.last, x.change.replacedInode);
+            closeOrPin(replaced, lost && x.change.last, x.change.replacedInode);
             return refused == 0 ? x.commit(result) : result;
         } finally {
             served.locks.names().unlock();
@@ -230,7 +230,7 @@ final class NameRequests {
             x.change.last = isLast(x.status);
             int refused = found < 0 ? -found : x.before();
             int result = refused == 0 ? local.getAsInt() : -refused;
-            letGo(descriptor, result == 0 && x.change.last, x.change.inode);
+            closeOrPin(descriptor, result == 0 && x.change.last, x.change.inode);
             return refused == 0 ? x.commit(result) : result;
         } finally {
             served.locks.names().unlock();
@@ -241,7 +241,7 @@ final class NameRequests {
      * Closes the reference to a file. When the file has just lost its last name, it is pinned with
      * the reference instead.
      */
-    private void letGo(int descriptor, boolean gone, long inode) {
+    private void closeOrPin(int descriptor, boolean gone, long inode) {
         if (descriptor >= 0 && gone) {
             served.inodes.pin(inode, descriptor);
         } else if (descriptor >= 0) {

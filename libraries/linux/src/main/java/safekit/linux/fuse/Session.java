@@ -126,7 +126,7 @@ final class Session {
                 // never ended would hold up everything after it.
                 dispatch.serve(x, (int) length);
                 firstAnswered.countDown();
-            } else if (!isPassing((int) -length)) {
+            } else if (!isTransient((int) -length)) {
                 reportEnd((int) -length);
                 return;
             }
@@ -134,7 +134,7 @@ final class Session {
     }
 
     /** Whether reading can simply continue: the request was taken back, or a signal came. */
-    private static boolean isPassing(int errno) {
+    private static boolean isTransient(int errno) {
         return errno == Errno.ENOENT || errno == Errno.EINTR || errno == Errno.EAGAIN;
     }
 

@@ -33,7 +33,7 @@ public final class ExtentFiles {
     public static final int FACTS_MAX = 200_000;
 
     /** Bytes by which a log grows. */
-    private static final int PIECE = 64 << 10;
+    private static final int GROWTH_BYTES = 64 << 10;
 
     /** How many spare files are kept, so that as many logs can begin on a full disk. */
     private static final int SPARES = 4;
@@ -41,7 +41,7 @@ public final class ExtentFiles {
     private static final List<LogRecord> EVERYTHING = List.of(new LogRecord.Everything());
 
     /** The most bytes needed to append the record that says "everything may differ". */
-    private static final int LAST_WORD = 64;
+    private static final int RESERVED_BYTES = 64;
 
     private static final int BATCH = (ExtentLog.BATCH_MAX - 64) / ExtentLog.FACT_MAX;
 
@@ -53,7 +53,7 @@ public final class ExtentFiles {
     private long end;
 
     /** The size of the open log's file, including the preallocated part. */
-    private long room;
+    private long capacity;
 
     public ExtentFiles(Path directory, int extentSize) throws IOException {
         this.directory = directory;
@@ -69,7 +69,7 @@ public final class ExtentFiles {
         }
         try {
             for (int number = spares().size(); number < SPARES; number++) {
-                Files.write(freeSpareName(), new byte[PIECE]);
+                Files.write(freeSpareName(), new byte[GROWTH_BYTES]);
             }
         } catch (IOException full) {
             return; // If the disk is still full when a log begins, that is handled then.
@@ -95,16 +95,16 @@ public final class ExtentFiles {
     }
 
     /** Writes records in the format of a log file, to send them. */
-    public static byte[] image(List<LogRecord> facts, int extentSize) {
-        int batches = facts.size() / BATCH + 1;
+    public static byte[] encode(List<LogRecord> records, int extentSize) {
+        int batches = records.size() / BATCH + 1;
         ByteBuffer out =
                 ByteBuffer.allocate(
-                        ExtentLog.HEADER + batches * 64 + facts.size() * ExtentLog.FACT_MAX);
+                        ExtentLog.HEADER + batches * 64 + records.size() * ExtentLog.FACT_MAX);
         ExtentLog.header(out, new ExtentLog.Header(0, extentSize, 0));
         int sequence = 1;
-        for (int from = 0; from < facts.size(); from += BATCH) {
-            int to = Math.min(facts.size(), from + BATCH);
-            ExtentLog.batch(out, 0, sequence++, facts.subList(from, to));
+        for (int from = 0; from < records.size(); from += BATCH) {
+            int to = Math.min(records.size(), from + BATCH);
+            ExtentLog.batch(out, 0, sequence++, records.subList(from, to));
         }
         byte[] bytes = new byte[out.position()];
         out.get(0, bytes);
@@ -128,13 +128,13 @@ public final class ExtentFiles {
      *
      * @return what is durable, as for {@link #append}
      */
-    public List<LogRecord> begin(int number, List<LogRecord> facts) throws IOException {
+    public List<LogRecord> begin(int number, List<LogRecord> records) throws IOException {
         close();
         Path fresh = directory.resolve("log.new");
         for (Path spare : spares().stream().limit(1).toList()) {
             rename(spare, fresh);
         }
-        FileChannel made =
+        FileChannel created =
                 SpaceReserve.create(
                         fresh,
                         () ->
@@ -144,30 +144,30 @@ public final class ExtentFiles {
                                         StandardOpenOption.READ,
                                         StandardOpenOption.WRITE,
                                         StandardOpenOption.DSYNC));
-        channel = Optional.of(made);
+        channel = Optional.of(created);
         log = number;
         sequence = 1;
-        format(made);
-        List<LogRecord> durable = append(facts);
+        format(created);
+        List<LogRecord> durable = append(records);
         publish(fresh, number);
         return durable;
     }
 
     /** Writes the header and zeros. Empties the file if the disk is too full for that. */
-    private void format(FileChannel made) throws IOException {
-        made.truncate(PIECE);
-        room = PIECE;
+    private void format(FileChannel created) throws IOException {
+        created.truncate(GROWTH_BYTES);
+        capacity = GROWTH_BYTES;
         end = ExtentLog.HEADER;
-        ByteBuffer out = ByteBuffer.allocate(PIECE);
+        ByteBuffer out = ByteBuffer.allocate(GROWTH_BYTES);
         ExtentLog.header(out, new ExtentLog.Header(log, extentSize, 0));
         try {
-            overwrite(made, out.clear(), 0);
+            overwrite(created, out.clear(), 0);
         } catch (IOException failure) {
             if (!SpaceReserve.isFull(failure)) {
                 throw failure;
             }
-            made.truncate(0).force(true);
-            room = 0;
+            created.truncate(0).force(true);
+            capacity = 0;
         }
     }
 
@@ -200,7 +200,7 @@ public final class ExtentFiles {
     }
 
     private static boolean isOverwritable(Path file) throws IOException {
-        return Files.size(file) >= PIECE && !CopyOnWrite.isAvoidable(file);
+        return Files.size(file) >= GROWTH_BYTES && !CopyOnWrite.isAvoidable(file);
     }
 
     private Path freeSpareName() {
@@ -219,26 +219,26 @@ public final class ExtentFiles {
      * Appends records to the open log. Returns what is on the disk then: these records, or
      * "everything".
      */
-    public List<LogRecord> append(List<LogRecord> facts) throws IOException {
+    public List<LogRecord> append(List<LogRecord> records) throws IOException {
         FileChannel open = channel.orElseThrow(() -> new IOException("no extent log is open"));
-        if (room == 0) {
+        if (capacity == 0) {
             return EVERYTHING;
         }
-        for (int from = 0; from < facts.size(); from += BATCH) {
-            List<LogRecord> some = facts.subList(from, Math.min(facts.size(), from + BATCH));
+        for (int from = 0; from < records.size(); from += BATCH) {
+            List<LogRecord> some = records.subList(from, Math.min(records.size(), from + BATCH));
             ByteBuffer out = batch(some);
-            if (!hasRoom(open, out.remaining() + LAST_WORD)) {
+            if (!ensureCapacity(open, out.remaining() + RESERVED_BYTES)) {
                 write(open, batch(EVERYTHING));
                 return EVERYTHING;
             }
             write(open, out);
         }
-        return facts;
+        return records;
     }
 
-    private ByteBuffer batch(List<LogRecord> facts) {
-        ByteBuffer out = ByteBuffer.allocate(64 + facts.size() * ExtentLog.FACT_MAX);
-        ExtentLog.batch(out, log, sequence, facts);
+    private ByteBuffer batch(List<LogRecord> records) {
+        ByteBuffer out = ByteBuffer.allocate(64 + records.size() * ExtentLog.FACT_MAX);
+        ExtentLog.batch(out, log, sequence, records);
         return out.flip();
     }
 
@@ -253,11 +253,11 @@ public final class ExtentFiles {
      * Whether the log can grow by this many bytes. It cannot when the disk is full. If the disk is
      * broken, the next write fails.
      */
-    private boolean hasRoom(FileChannel open, int bytes) {
+    private boolean ensureCapacity(FileChannel open, int bytes) {
         try {
-            while (room - end < bytes) {
-                writeAll(open, ByteBuffer.allocate(PIECE), room);
-                room += PIECE;
+            while (capacity - end < bytes) {
+                writeAll(open, ByteBuffer.allocate(GROWTH_BYTES), capacity);
+                capacity += GROWTH_BYTES;
             }
             return true;
         } catch (IOException full) {
@@ -266,8 +266,8 @@ public final class ExtentFiles {
     }
 
     /** Deletes all logs but these. */
-    public void keep(Collection<Integer> numbers) throws IOException {
-        for (int number : present()) {
+    public void retainOnly(Collection<Integer> numbers) throws IOException {
+        for (int number : logNumbers()) {
             if (!numbers.contains(number) && number != log) {
                 if (isWantedAsSpare(file(number))) {
                     rename(file(number), freeSpareName());
@@ -287,7 +287,7 @@ public final class ExtentFiles {
     }
 
     /** The numbers of all logs that are there. */
-    List<Integer> present() throws IOException {
+    List<Integer> logNumbers() throws IOException {
         var numbers = new ArrayList<Integer>();
         try (var files = Files.newDirectoryStream(directory, "log-*[0-9]")) {
             for (Path file : files) {

@@ -55,19 +55,19 @@ public final class FineMaps {
      * @param older the contents of the other logs
      */
     public void begin(GenerationRecord own, int log, Extents older) throws IOException {
-        FineMap next = map == null ? saved(own, log) : map;
+        FineMap next = map == null ? load(own, log) : map;
         discard();
         map = next == null ? new FineMap(extentSize, EXTENTS_MAX, older) : next;
-        map.beyond(older);
+        map.setUnknown(older);
     }
 
-    private @Nullable FineMap saved(GenerationRecord own, int log) throws IOException {
-        if (!Files.exists(file) || !holds(own) || Files.size(file) > FILE_MAX) {
+    private @Nullable FineMap load(GenerationRecord own, int log) throws IOException {
+        if (!Files.exists(file) || !logsAreComplete(own) || Files.size(file) > FILE_MAX) {
             return null;
         }
         try {
             var bytes = ByteBuffer.wrap(Files.readAllBytes(file));
-            FineMap read = FineMapFile.read(bytes, belonging(own, log), EXTENTS_MAX);
+            FineMap read = FineMapFile.read(bytes, identity(own, log), EXTENTS_MAX);
             return read.extentSize() == extentSize ? read : null;
         } catch (Refused refused) {
             return null;
@@ -75,7 +75,7 @@ public final class FineMaps {
     }
 
     /** Whether the logs of this generation record cover all differences. */
-    private static boolean holds(GenerationRecord own) {
+    private static boolean logsAreComplete(GenerationRecord own) {
         return own.logValid()
                 && own.consistent()
                 && own.standing() == Standing.SOLE
@@ -86,10 +86,10 @@ public final class FineMaps {
      * Names the data and the logs that the map refines: those of the generation record, except the
      * log {@code without}.
      */
-    private static FineMapFile.Belonging belonging(GenerationRecord own, int without) {
+    private static FineMapFile.Identity identity(GenerationRecord own, int without) {
         var logs = new ArrayList<>(own.logs().changes());
         logs.remove(Integer.valueOf(without));
-        return new FineMapFile.Belonging(own.id(), logs);
+        return new FineMapFile.Identity(own.id(), logs);
     }
 
     /** Records that these bytes change. */
@@ -119,10 +119,10 @@ public final class FineMaps {
      */
     public void save(GenerationRecord own) throws IOException {
         FineMap now = map;
-        if (now == null || !holds(own)) {
+        if (now == null || !logsAreComplete(own)) {
             return;
         }
-        byte[] bytes = FineMapFile.write(now, belonging(own, NO_LOG));
+        byte[] bytes = FineMapFile.write(now, identity(own, NO_LOG));
         if (bytes.length > FILE_MAX) {
             return;
         }

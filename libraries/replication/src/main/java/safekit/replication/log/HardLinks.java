@@ -24,70 +24,70 @@ import safekit.replication.tree.TreeAccess;
  */
 public final class HardLinks {
     /** The most names to examine while the application's changes are blocked. */
-    public static final long FEW = 10_000;
+    public static final long MAX_WHILE_BLOCKED = 10_000;
 
     /** With more names than this, everything is compared instead. */
-    private static final int HELD = 100_000;
+    private static final int MAX_STORED_NAMES = 100_000;
 
     private final TreeAccess tree;
     private final Set<Entry> doubtful;
-    private final long most;
+    private final long limit;
     private final Map<FileId, Names> files = new TreeMap<>();
     private final ArrayDeque<FileId> directories = new ArrayDeque<>();
-    private long looked;
-    private int held;
+    private long examined;
+    private int stored;
     private int missing;
 
     /** The names of one file: those that are not in doubt, and those that are. */
     public record Names(List<Entry> certain, List<Entry> doubtful) {}
 
-    private HardLinks(TreeAccess tree, Set<Entry> doubtful, long most) {
+    private HardLinks(TreeAccess tree, Set<Entry> doubtful, long limit) {
         this.tree = tree;
         this.doubtful = doubtful;
-        this.most = most;
+        this.limit = limit;
     }
 
     /**
      * Finds all names of each hard-linked file that is in {@code changed}, or has a name at or
      * below one in {@code doubtful}.
      *
-     * @param most the maximum number of names to examine
+     * @param limit the maximum number of names to examine
      * @return empty if some names were not found, because they are excluded or the limit was
      *     reached
      */
     public static Optional<Collection<Names>> of(
-            TreeAccess tree, Set<Entry> doubtful, Collection<FileId> changed, long most)
+            TreeAccess tree, Set<Entry> doubtful, Collection<FileId> changed, long limit)
             throws IOException {
-        var search = new HardLinks(tree, doubtful, most);
+        var search = new HardLinks(tree, doubtful, limit);
         for (FileId file : changed) {
-            search.tree.find(file).ifPresent(search::several);
+            search.tree.find(file).ifPresent(search::trackIfHardLinked);
         }
-        search.inDoubt();
+        search.scanDoubtful();
         if (search.missing > 0) {
-            search.elsewhere();
+            search.scanRest();
         }
-        return search.missing == 0 && !search.tooMany()
+        return search.missing == 0 && !search.limitExceeded()
                 ? Optional.of(search.files.values())
                 : Optional.empty();
     }
 
-    private boolean tooMany() {
-        return looked > most || held > HELD;
+    private boolean limitExceeded() {
+        return examined > limit || stored > MAX_STORED_NAMES;
     }
 
     /** Notes a file if it has several names. */
-    private void several(TreeAccess.Node node) {
+    private void trackIfHardLinked(TreeAccess.Node node) {
         if (!node.directory() && node.links() > 1 && !files.containsKey(node.id())) {
             files.put(node.id(), new Names(new ArrayList<>(), new ArrayList<>()));
             missing += node.links();
         }
     }
 
-    private void inDoubt() throws IOException {
+    private void scanDoubtful() throws IOException {
         for (Entry entry : doubtful) {
-            inDoubt(entry);
+            scanDoubtful(entry);
         }
-        while (!directories.isEmpty() && !tooMany()) {
+        while (!directories.isEmpty() && !limitExceeded()) {
             FileId directory = directories.remove();
             tree.visit(
                     directory,
@@ -95,20 +95,20 @@ public final class HardLinks {
                     name -> {
                         var entry = new Entry(directory, name);
                         if (!doubtful.contains(entry)) { // Each name is examined once.
-                            inDoubt(entry);
+                            scanDoubtful(entry);
                         }
-                        return !tooMany();
+                        return !limitExceeded();
                     });
         }
     }
 
-    private void inDoubt(Entry entry) throws IOException {
-        looked++;
+    private void scanDoubtful(Entry entry) throws IOException {
+        examined++;
         Optional<TreeAccess.Node> node = tree.lookup(entry.parent(), entry.name());
         if (node.isPresent() && node.get().directory()) {
             directories.add(node.get().id());
         } else if (node.isPresent() && node.get().links() > 1) {
-            several(node.get());
+            trackIfHardLinked(node.get());
             found(node.get().id(), entry, true);
         }
     }
@@ -117,32 +117,32 @@ public final class HardLinks {
         Names names = files.get(file);
         if (names != null) {
             (doubt ? names.doubtful : names.certain).add(entry);
-            held++;
+            stored++;
             missing--;
         }
     }
 
     /** Examines all names that were not examined yet. */
-    private void elsewhere() throws IOException {
+    private void scanRest() throws IOException {
         var numbers = new java.util.HashSet<Long>();
         files.keySet().forEach(file -> numbers.add(file.number()));
         for (int root = 0; root < tree.directories(); root++) {
             directories.add(FileId.root(root));
         }
-        while (missing > 0 && !directories.isEmpty() && !tooMany()) {
+        while (missing > 0 && !directories.isEmpty() && !limitExceeded()) {
             FileId directory = directories.remove();
             tree.visit(
                     directory,
                     file -> {
-                        looked++;
+                        examined++;
                         return numbers.contains(file);
                     },
-                    name -> elsewhere(new Entry(directory, name)));
+                    name -> scanRest(new Entry(directory, name)));
         }
         directories.clear();
     }
 
-    private boolean elsewhere(Entry entry) throws IOException {
+    private boolean scanRest(Entry entry) throws IOException {
         Optional<TreeAccess.Node> node =
                 doubtful.contains(entry)
                         ? Optional.empty()
@@ -152,6 +152,6 @@ public final class HardLinks {
         } else if (node.isPresent()) {
             found(node.get().id(), entry, false);
         }
-        return missing > 0 && !tooMany();
+        return missing > 0 && !limitExceeded();
     }
 }

@@ -40,9 +40,10 @@ public final class LoggedFiles {
      * file only by its handle. If the logged path leads elsewhere, the whole tree is searched. That
      * can be slow, so call this before taking the lock under which the path is needed.
      */
-    public static void place(TreeAccess tree, FileId file, Optional<Path> way) throws IOException {
-        if (way.isPresent()) {
-            Optional<FileId> _ = FilePaths.at(tree, way.get());
+    public static void preloadPath(TreeAccess tree, FileId file, Optional<Path> relativePath)
+            throws IOException {
+        if (relativePath.isPresent()) {
+            Optional<FileId> _ = FilePaths.resolve(tree, relativePath.get());
         }
         Optional<Path> _ = tree.path(file);
     }
@@ -53,34 +54,34 @@ public final class LoggedFiles {
      * has another name here; that name is added, and the peer examines it and everything below it.
      * All names of a hard-linked file are added, even if the file is new and not in the log.
      */
-    public static Extents told(TreeAccess tree, Extents log) throws IOException {
+    public static Extents completeForPeer(TreeAccess tree, Extents log) throws IOException {
         Collection<FileId> all = of(log);
         Optional<Collection<HardLinks.Names>> links =
                 log.everything()
                         ? Optional.empty()
                         : HardLinks.of(tree, log.names(), all, Long.MAX_VALUE);
-        if (links.isEmpty() || !found(tree, log, all)) {
+        if (links.isEmpty() || !allPathsKnown(tree, log, all)) {
             return ExtentFiles.everything();
         }
         for (HardLinks.Names file : links.get()) {
             for (Entry entry : file.certain()) {
-                way(tree, entry.parent()).forEach(log::add);
+                pathRecords(tree, entry.parent()).forEach(log::add);
                 log.add(new LogRecord.NameOf(entry));
             }
         }
         return log;
     }
 
-    private static boolean found(TreeAccess tree, Extents log, Collection<FileId> all)
+    private static boolean allPathsKnown(TreeAccess tree, Extents log, Collection<FileId> all)
             throws IOException {
-        Set<FileId> named = behind(tree, log.names());
+        Set<FileId> named = resolve(tree, log.names());
         for (FileId file : all) {
             Optional<TreeAccess.Node> node = tree.find(file);
             boolean one = node.isPresent() && (node.get().directory() || node.get().links() == 1);
             if (one
                     && !file.isRoot()
                     && !named.contains(file)
-                    && !inPlace(tree, log.nodes().get(file), file)) {
+                    && !hasName(tree, log.nodes().get(file), file)) {
                 return false;
             }
         }
@@ -88,8 +89,8 @@ public final class LoggedFiles {
     }
 
     /** A record for each directory on the path of a file, and one for the file. */
-    public static List<LogRecord> way(TreeAccess tree, FileId file) throws IOException {
-        var facts = new ArrayList<LogRecord>();
+    public static List<LogRecord> pathRecords(TreeAccess tree, FileId file) throws IOException {
+        var records = new ArrayList<LogRecord>();
         Optional<Path> path = tree.path(file);
         if (path.isPresent()) {
             FileId at = path.get().root();
@@ -97,17 +98,18 @@ public final class LoggedFiles {
                 var entry = new Entry(at, name);
                 Optional<TreeAccess.Node> node = tree.lookup(at, name);
                 if (node.isEmpty()) {
-                    return facts;
+                    return records;
                 }
                 at = node.get().id();
-                facts.add(new LogRecord.Node(at, entry));
+                records.add(new LogRecord.Node(at, entry));
             }
         }
-        return facts;
+        return records;
     }
 
     /** The files to which these names refer on this node. */
-    private static Set<FileId> behind(TreeAccess tree, Collection<Entry> names) throws IOException {
+    private static Set<FileId> resolve(TreeAccess tree, Collection<Entry> names)
+            throws IOException {
         var files = new TreeSet<FileId>();
         for (Entry entry : names) {
             tree.lookup(entry.parent(), entry.name()).ifPresent(node -> files.add(node.id()));
@@ -116,7 +118,7 @@ public final class LoggedFiles {
     }
 
     /** Whether the file has this name. The path of its directory is checked separately. */
-    private static boolean inPlace(TreeAccess tree, @Nullable Entry entry, FileId file)
+    private static boolean hasName(TreeAccess tree, @Nullable Entry entry, FileId file)
             throws IOException {
         return entry != null
                 && tree.lookup(entry.parent(), entry.name())

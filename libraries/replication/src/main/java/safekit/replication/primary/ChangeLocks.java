@@ -14,7 +14,7 @@ import safekit.linux.fuse.Change;
  */
 public final class ChangeLocks {
     /** A change in progress. Each FUSE worker reuses one object. */
-    static final class One {
+    static final class PendingChange {
         Change.Kind kind = Change.Kind.WRITE;
         FileId file = FileId.root(0);
         long from;
@@ -32,7 +32,7 @@ public final class ChangeLocks {
         @Nullable OperationsInFlight flight;
 
         /** Whether the operation with that number was a write with data. */
-        boolean travelled;
+        boolean dataSent;
 
         /** The file that loses its last name. */
         @Nullable FileId victim;
@@ -41,14 +41,14 @@ public final class ChangeLocks {
          * The answers that the worker has to send when it releases the lock. Only that worker uses
          * them.
          */
-        final Answers answers = new Answers();
+        final ReplyBatch answers = new ReplyBatch();
 
         /** The position of this change among all that have begun. */
         long number;
 
         boolean active;
 
-        private One() {}
+        private PendingChange() {}
     }
 
     /** What must not change while a resync reads it: a range of a file, or all names. */
@@ -64,14 +64,14 @@ public final class ChangeLocks {
         }
     }
 
-    private final IdentityHashMap<Change, One> ones = new IdentityHashMap<>();
+    private final IdentityHashMap<Change, PendingChange> byWorker = new IdentityHashMap<>();
     private final List<Hold> holds = new ArrayList<>();
     private int active;
     private int namesActive;
     private long begun;
 
     /** Whether the kind changes names. */
-    public static boolean ofNames(Change.Kind kind) {
+    public static boolean changesNames(Change.Kind kind) {
         return switch (kind) {
             case WRITE, TRUNCATE, ALLOCATE, ATTRIBUTES, SET_XATTR, REMOVE_XATTR, SYNC -> false;
             case CREATE, MKDIR, MKNOD, SYMLINK, TMPFILE, LINK, UNLINK, RMDIR, RENAME -> true;
@@ -79,13 +79,13 @@ public final class ChangeLocks {
     }
 
     /** Returns the reused object that tracks this worker's change. */
-    One of(Change change) {
-        return ones.computeIfAbsent(change, _ -> new One());
+    PendingChange of(Change change) {
+        return byWorker.computeIfAbsent(change, _ -> new PendingChange());
     }
 
     /** Whether a change has to wait for a hold. */
-    boolean held(Change.Kind kind, FileId file, long from, long to) {
-        boolean names = ofNames(kind);
+    boolean isBlocked(Change.Kind kind, FileId file, long from, long to) {
+        boolean names = changesNames(kind);
         for (Hold hold : holds) {
             boolean hit = names ? hold.file == null : overlaps(hold, file, from, to);
             if (hit && kind != Change.Kind.SYNC) {
@@ -99,19 +99,19 @@ public final class ChangeLocks {
         return file.equals(hold.file) && from < hold.to && hold.from < to;
     }
 
-    void begin(One one) {
-        one.active = true;
-        one.number = ++begun;
+    void begin(PendingChange pending) {
+        pending.active = true;
+        pending.number = ++begun;
         active++;
-        namesActive += ofNames(one.kind) ? 1 : 0;
+        namesActive += changesNames(pending.kind) ? 1 : 0;
     }
 
-    void end(One one) {
-        one.active = false;
+    void end(PendingChange pending) {
+        pending.active = false;
         active--;
-        namesActive -= ofNames(one.kind) ? 1 : 0;
-        one.victim = null;
-        one.flight = null;
+        namesActive -= changesNames(pending.kind) ? 1 : 0;
+        pending.victim = null;
+        pending.flight = null;
     }
 
     /** Blocks new changes that conflict with the hold. */
@@ -124,13 +124,15 @@ public final class ChangeLocks {
     }
 
     /** Whether no change in progress conflicts with the hold. */
-    public boolean still(Hold hold) {
+    public boolean isQuiescent(Hold hold) {
         if (hold.file == null) {
             return namesActive == 0;
         }
-        for (One one : ones.values()) {
-            boolean changes = !ofNames(one.kind) && one.kind != Change.Kind.SYNC;
-            if (one.active && changes && overlaps(hold, one.file, one.from, one.to)) {
+        for (PendingChange pending : byWorker.values()) {
+            boolean changes = !changesNames(pending.kind) && pending.kind != Change.Kind.SYNC;
+            if (pending.active
+                    && changes
+                    && overlaps(hold, pending.file, pending.from, pending.to)) {
                 return false;
             }
         }
@@ -138,7 +140,7 @@ public final class ChangeLocks {
     }
 
     /** Whether no name is being changed. */
-    boolean namesStill() {
+    boolean noNameChanging() {
         return namesActive == 0;
     }
 
@@ -149,8 +151,8 @@ public final class ChangeLocks {
 
     /** Whether the first {@code number} changes that began have all ended. */
     public boolean endedUpTo(long number) {
-        for (One one : ones.values()) {
-            if (one.active && one.number <= number) {
+        for (PendingChange pending : byWorker.values()) {
+            if (pending.active && pending.number <= number) {
                 return false;
             }
         }
@@ -158,7 +160,7 @@ public final class ChangeLocks {
     }
 
     /** Whether nothing is being changed. */
-    public boolean empty() {
+    public boolean isIdle() {
         return active == 0;
     }
 }

@@ -21,7 +21,7 @@ public final class ChangeLog {
     /**
      * With this many extents in one log (16 GiB of data) the next checkpoint should come sooner.
      */
-    private static final int MANY = 4096;
+    private static final int CHECKPOINT_EXTENTS = 4096;
 
     private final ExtentFiles files;
     private final FineMaps fine;
@@ -30,7 +30,7 @@ public final class ChangeLog {
     private final Runnable grown;
     private ExtentTracker tracker;
     private List<LogRecord> waiting = new ArrayList<>();
-    private long asked;
+    private long requested;
     private long durable;
     private boolean writing;
     private boolean failed;
@@ -64,8 +64,8 @@ public final class ChangeLog {
         tracker = new ExtentTracker(extentSize, ExtentFiles.FACTS_MAX, 0);
     }
 
-    /** An action on the files of the log, for {@link #act}. */
-    public interface Act {
+    /** An action on the files of the log, for {@link #runLocked}. */
+    public interface Action {
         void run() throws IOException;
     }
 
@@ -73,11 +73,11 @@ public final class ChangeLog {
      * Runs the action with the sender's lock. An I/O error is passed to {@code failure}, not
      * thrown.
      */
-    public void act(Sender sender, Act act) {
+    public void runLocked(Sender sender, Action action) {
         sender.locked(
                 () -> {
                     try {
-                        act.run();
+                        action.run();
                     } catch (IOException broken) {
                         failed = true;
                         failure.accept("the extent log cannot be written: " + broken.getMessage());
@@ -98,12 +98,12 @@ public final class ChangeLog {
      * Whether a record could not be made durable: changes wait until the generation record on the
      * disk says that the log is not complete.
      */
-    public boolean broken() {
+    public boolean isBroken() {
         return failed && !degraded;
     }
 
     /** Whether changes are made without being logged. */
-    boolean degraded() {
+    boolean isDegraded() {
         return degraded;
     }
 
@@ -120,11 +120,11 @@ public final class ChangeLog {
      * Writes these records to the disk. Returns, with the lock, when they are there or when that
      * failed.
      */
-    public void append(List<LogRecord> facts, Sender sender) {
-        waiting.addAll(facts);
-        asked++;
-        long mine = asked;
-        while (durable < mine && !failed) {
+    public void append(List<LogRecord> records, Sender sender) {
+        waiting.addAll(records);
+        requested++;
+        long ticket = requested;
+        while (durable < ticket && !failed) {
             if (writing) {
                 sender.changed.awaitUninterruptibly();
             } else {
@@ -134,7 +134,7 @@ public final class ChangeLog {
     }
 
     private void writeAll(Sender sender) {
-        long upTo = asked;
+        long upTo = requested;
         List<LogRecord> batch = tracker.missing(waiting);
         waiting = new ArrayList<>();
         writing = true;
@@ -168,7 +168,7 @@ public final class ChangeLog {
         }
         int before = tracker.extents();
         tracker.logged(log, written);
-        if (before < MANY && tracker.extents() >= MANY) {
+        if (before < CHECKPOINT_EXTENTS && tracker.extents() >= CHECKPOINT_EXTENTS) {
             grown.run();
         }
     }
@@ -195,12 +195,12 @@ public final class ChangeLog {
             return;
         }
         failed = true;
-        if (!sender.forwards()) {
-            fine.begin(own, log, older(own, log));
+        if (!sender.isReplicating()) {
+            fine.begin(own, log, olderRecords(own, log));
         }
         Extents content = files.exists(log) ? files.read(log) : new Extents();
         var next = new ExtentTracker(extentSize, ExtentFiles.FACTS_MAX, log);
-        next.logged(log, files.begin(log, content.facts()));
+        next.logged(log, files.begin(log, content.records()));
         restore(next, log);
         tracker = next;
         failed = false;
@@ -213,11 +213,11 @@ public final class ChangeLog {
      * read from the files when they are needed.
      */
     private void restore(ExtentTracker next, int log) {
-        int facts = 0;
+        int records = 0;
         for (int other : tracker.logs()) {
             Extents content = tracker.union(List.of(other));
-            facts += content.size();
-            if (other != log && other != 0 && facts <= ExtentFiles.FACTS_MAX) {
+            records += content.size();
+            if (other != log && other != 0 && records <= ExtentFiles.FACTS_MAX) {
                 next.restore(other, content);
             }
         }
@@ -227,7 +227,7 @@ public final class ChangeLog {
      * The records of all logs but the new one, from memory and from the files that the generation
      * record names.
      */
-    private Extents older(GenerationRecord own, int log) throws IOException {
+    private Extents olderRecords(GenerationRecord own, int log) throws IOException {
         var numbers = new ArrayList<>(own.logs().all());
         numbers.remove(Integer.valueOf(log));
         Extents all = tracker.union(tracker.logs());
@@ -260,16 +260,16 @@ public final class ChangeLog {
      * Everything that this node may have changed alone, according to the logs of this generation
      * record.
      */
-    public Extents changed(GenerationRecord own) throws IOException {
+    public Extents localChanges(GenerationRecord own) throws IOException {
         Extents all = union(own.logs().changes());
         all.addAll(union(own.logs().activity()));
         return all;
     }
 
     /** Deletes all logs but these and the one that is being written. */
-    public void keep(List<Integer> logs) throws IOException {
-        tracker.keep(logs);
-        files.keep(logs);
+    public void retainOnly(List<Integer> logs) throws IOException {
+        tracker.retainOnly(logs);
+        files.retainOnly(logs);
     }
 
     /** Closes the file. */

@@ -27,50 +27,50 @@ record ChangeRecords(TreeAccess tree) {
                 || (write
                         && tracker.covers(
                                 file.number(), file.generation(), change.offset, change.length))
-                || (!ChangeLocks.ofNames(change.kind) && tracker.fresh(file))) {
+                || (!ChangeLocks.changesNames(change.kind) && tracker.isFresh(file))) {
             return List.of();
         }
-        var facts = new ArrayList<LogRecord>();
+        var records = new ArrayList<LogRecord>();
         if (write) {
-            way(facts, file, tracker);
-            facts.addAll(tracker.missing(file, change.offset, change.length));
+            addPath(records, file, tracker);
+            records.addAll(tracker.missing(file, change.offset, change.length));
         } else {
-            wanted(facts, changed, tracker);
+            addRequired(records, changed, tracker);
         }
-        return tracker.missing(facts);
+        return tracker.missing(records);
     }
 
-    private void wanted(List<LogRecord> facts, FileChange changed, ExtentTracker tracker)
+    private void addRequired(List<LogRecord> records, FileChange changed, ExtentTracker tracker)
             throws IOException {
         Change change = changed.change();
         FileId file = changed.file();
         switch (change.kind) {
             case TRUNCATE, ALLOCATE -> {
-                way(facts, file, tracker);
+                addPath(records, file, tracker);
                 long from = Math.min(change.offset, tree.stat(file).size());
-                facts.add(new LogRecord.Tail(file, from / tracker.extentSize()));
+                records.add(new LogRecord.Tail(file, from / tracker.extentSize()));
             }
             case ATTRIBUTES, SET_XATTR, REMOVE_XATTR -> {
-                way(facts, file, tracker);
-                facts.add(new LogRecord.AttributesOf(file));
+                addPath(records, file, tracker);
+                records.add(new LogRecord.AttributesOf(file));
             }
             case RENAME -> {
-                name(facts, changed.entry(), tracker);
-                name(facts, changed.newEntry(), tracker);
-                place(facts, changed.file(), changed.entry(), tracker);
-                moved(facts, changed.file(), changed.newEntry(), tracker);
-                moved(facts, changed.replaced(), changed.entry(), tracker);
+                addName(records, changed.entry(), tracker);
+                addName(records, changed.newEntry(), tracker);
+                addOldName(records, changed.file(), changed.entry(), tracker);
+                addNewName(records, changed.file(), changed.newEntry(), tracker);
+                addNewName(records, changed.replaced(), changed.entry(), tracker);
             }
             case LINK -> {
-                name(facts, changed.entry(), tracker);
+                addName(records, changed.entry(), tracker);
                 if (tree.path(file)
                         .isEmpty()) { // The file gets its first name, under which its earlier
-                                      // writes are found.
-                    facts.add(new LogRecord.Node(file, changed.entry()));
+                    // writes are found.
+                    records.add(new LogRecord.Node(file, changed.entry()));
                 }
             }
             case CREATE, MKDIR, MKNOD, SYMLINK, UNLINK, RMDIR ->
-                    name(facts, changed.entry(), tracker);
+                    addName(records, changed.entry(), tracker);
             case WRITE, SYNC, TMPFILE -> {}
         }
     }
@@ -79,38 +79,39 @@ record ChangeRecords(TreeAccess tree) {
      * Adds a record of the old name of a file that is about to move, because the other node may
      * have it there.
      */
-    private static void place(
-            List<LogRecord> facts, FileId file, Entry from, ExtentTracker tracker) {
-        if (!tracker.fresh(file) && !tracker.leadsTo(file)) {
-            facts.add(new LogRecord.Node(file, from));
+    private static void addOldName(
+            List<LogRecord> records, FileId file, Entry from, ExtentTracker tracker) {
+        if (!tracker.isFresh(file) && !tracker.hasPathTo(file)) {
+            records.add(new LogRecord.Node(file, from));
         }
     }
 
     /** The records after a rename that failed. They say that the files have their old names. */
-    List<LogRecord> undone(FileChange changed, ExtentTracker tracker) throws IOException {
-        var facts = new ArrayList<LogRecord>();
-        moved(facts, changed.file(), changed.entry(), tracker);
-        moved(facts, changed.replaced(), changed.newEntry(), tracker);
-        return facts;
+    List<LogRecord> afterFailedRename(FileChange changed, ExtentTracker tracker)
+            throws IOException {
+        var records = new ArrayList<LogRecord>();
+        addNewName(records, changed.file(), changed.entry(), tracker);
+        addNewName(records, changed.replaced(), changed.newEntry(), tracker);
+        return records;
     }
 
-    private void moved(
-            List<LogRecord> facts, @Nullable FileId file, Entry to, ExtentTracker tracker)
+    private void addNewName(
+            List<LogRecord> records, @Nullable FileId file, Entry to, ExtentTracker tracker)
             throws IOException {
         // A fresh file is found below its logged name, so it needs a record only if a logged path
         // leads through it.
-        if (file != null && (!tracker.fresh(file) || tracker.leadsTo(file))) {
-            way(facts, to.parent(), tracker);
-            facts.add(new LogRecord.Node(file, to));
+        if (file != null && (!tracker.isFresh(file) || tracker.hasPathTo(file))) {
+            addPath(records, to.parent(), tracker);
+            records.add(new LogRecord.Node(file, to));
         }
     }
 
-    private void name(List<LogRecord> facts, Entry entry, ExtentTracker tracker)
+    private void addName(List<LogRecord> records, Entry entry, ExtentTracker tracker)
             throws IOException {
         var name = new LogRecord.NameOf(entry);
         if (!tracker.covers(name)) {
-            way(facts, entry.parent(), tracker);
-            facts.add(name);
+            addPath(records, entry.parent(), tracker);
+            records.add(name);
         }
     }
 
@@ -118,9 +119,10 @@ record ChangeRecords(TreeAccess tree) {
      * Adds a record for each directory on the path of the file, and one for the file. Adds nothing
      * when the log has the path already, or the file has no name.
      */
-    private void way(List<LogRecord> facts, FileId file, ExtentTracker tracker) throws IOException {
-        if (!tracker.leadsTo(file)) { // Every rename is logged, so a logged path is still valid.
-            facts.addAll(LoggedFiles.way(tree, file));
+    private void addPath(List<LogRecord> records, FileId file, ExtentTracker tracker)
+            throws IOException {
+        if (!tracker.hasPathTo(file)) { // Every rename is logged, so a logged path is still valid.
+            records.addAll(LoggedFiles.pathRecords(tree, file));
         }
     }
 }

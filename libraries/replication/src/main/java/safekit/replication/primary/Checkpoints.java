@@ -15,14 +15,14 @@ public final class Checkpoints {
     public static final long NONE = -1;
 
     /** A checkpoint that was asked for and is not in the stream yet. */
-    public static final class Wanted {
+    public static final class Request {
         private final long token;
         private final long session;
         private final long begun;
         private long number;
         private long after;
 
-        private Wanted(long token, long session, long begun) {
+        private Request(long token, long session, long begun) {
             this.token = token;
             this.session = session;
             this.begun = begun;
@@ -45,17 +45,17 @@ public final class Checkpoints {
     }
 
     private final Map<Long, Long> tokens = new HashMap<>();
-    private final Map<Long, Integer> halves = new HashMap<>();
+    private final Map<Long, Integer> syncedDisks = new HashMap<>();
 
     public void clear() {
         tokens.clear();
-        halves.clear();
+        syncedDisks.clear();
     }
 
     /** Called when the state machine asks for a checkpoint. */
-    public static Wanted wanted(Sender sender, long token) {
+    public static Request request(Sender sender, long token) {
         return sender.getWithLock(
-                () -> new Wanted(token, sender.session(), sender.changeLocks.begun()));
+                () -> new Request(token, sender.session(), sender.changeLocks.begun()));
     }
 
     /**
@@ -63,20 +63,20 @@ public final class Checkpoints {
      * for the changes that were in progress when the checkpoint was requested: they are in the log
      * that will be deleted, and a change of names gets its sequence number only when it ends.
      */
-    public boolean mark(Sender sender, Wanted wanted) {
+    public boolean mark(Sender sender, Request request) {
         sender.lock.lock();
         try {
-            while (sender.session() == wanted.session
-                    && !sender.changeLocks.endedUpTo(wanted.begun)) {
+            while (sender.session() == request.session
+                    && !sender.changeLocks.endedUpTo(request.begun)) {
                 sender.changed.awaitUninterruptibly();
             }
-            times(sender, wanted);
-            if (sender.session() != wanted.session) {
+            sendAllTimes(sender, request);
+            if (sender.session() != request.session) {
                 return false;
             }
-            wanted.number = sender.checkpoint();
-            wanted.after = sender.flight().outstanding().newest();
-            tokens.put(wanted.number, wanted.token);
+            request.number = sender.checkpoint();
+            request.after = sender.inFlight().outstanding().newest();
+            tokens.put(request.number, request.token);
             return true;
         } finally {
             sender.lock.unlock();
@@ -87,12 +87,12 @@ public final class Checkpoints {
      * Sends the times of all files that have changed up to now, because the log that names these
      * files will be deleted.
      */
-    private static void times(Sender sender, Wanted wanted) {
-        int left = sender.untimed();
-        while (left > 0 && sender.session() == wanted.session) {
-            int before = sender.untimed();
+    private static void sendAllTimes(Sender sender, Request request) {
+        int left = sender.dirtyTimesCount();
+        while (left > 0 && sender.session() == request.session) {
+            int before = sender.dirtyTimesCount();
             sender.sendTimes();
-            left -= before - sender.untimed();
+            left -= before - sender.dirtyTimesCount();
             if (left > 0) {
                 sender.changed.awaitUninterruptibly();
             }
@@ -100,9 +100,9 @@ public final class Checkpoints {
     }
 
     /** Called when one of the two disks has the checkpoint. Returns its token when both have it. */
-    public long half(long number) {
+    public long diskSynced(long number) {
         Long token = tokens.get(number);
-        boolean both = token != null && halves.merge(number, 1, Integer::sum) == 2;
+        boolean both = token != null && syncedDisks.merge(number, 1, Integer::sum) == 2;
         return token != null && both ? token : NONE;
     }
 
@@ -113,13 +113,13 @@ public final class Checkpoints {
     public List<Long> retire(long token) {
         var numbers = new ArrayList<Long>();
         tokens.forEach(
-                (number, its) -> {
-                    if (its == token) {
+                (number, itsToken) -> {
+                    if (itsToken == token) {
                         numbers.add(number);
                     }
                 });
         tokens.values().removeIf(value -> value <= token);
-        halves.keySet().retainAll(tokens.keySet());
+        syncedDisks.keySet().retainAll(tokens.keySet());
         return numbers;
     }
 }

@@ -48,7 +48,7 @@ record FileChange(int directory, Change change, TreeAccess tree) {
     }
 
     /** The attributes of a new file; all its times are the same. */
-    Attributes made() {
+    Attributes newAttributes() {
         var now =
                 new Moment(
                         Math.floorDiv(change.mtimeNanos, Moment.NANOS),

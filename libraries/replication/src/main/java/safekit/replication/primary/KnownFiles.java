@@ -24,32 +24,32 @@ import safekit.replication.tree.TreeAccess;
  */
 public final class KnownFiles {
     /** The result of trying to introduce a file to the secondary. */
-    enum Way {
+    enum Result {
         KNOWN,
         /** The file has no name any more. */
         NAMELESS,
         /** Too many operations are in flight. After waiting, the caller must repeat its lookups. */
-        NO_ROOM
+        NO_SLOT
     }
 
     /**
      * The most operations that follow a listing for one of its names: a symbolic link itself, and
      * its extended attributes.
      */
-    public static final int FOR_LISTED = 2;
+    public static final int OPERATIONS_PER_LISTED_NAME = 2;
 
     /** The most operations needed to introduce one name, its listing included. */
-    private static final int FOR_ONE = 1 + FOR_LISTED;
+    private static final int OPERATIONS_PER_NAME = 1 + OPERATIONS_PER_LISTED_NAME;
 
     private final Sender sender;
     private final TreeAccess tree;
     private final FileSet files = new FileSet();
-    private final FileSet mixed = new FileSet();
-    private boolean lenient;
+    private final FileSet doubtfulDirectories = new FileSet();
+    private boolean resyncing;
     private boolean everything;
     private Predicate<Entry> doubtful = _ -> true;
-    private Consumer<FileId> unseen = _ -> {};
-    private Consumer<Entry> listing = _ -> {};
+    private Consumer<FileId> onIntroduced = _ -> {};
+    private Consumer<Entry> nameListener = _ -> {};
 
     KnownFiles(Sender sender, TreeAccess tree) {
         this.sender = sender;
@@ -57,20 +57,20 @@ public final class KnownFiles {
     }
 
     /** Begins a session, in which the secondary knows no file yet. */
-    void open(boolean leniently, Consumer<FileId> newlyKnown) {
-        lenient = leniently;
-        everything = leniently;
-        unseen = newlyKnown;
+    void open(boolean resync, Consumer<FileId> newlyKnown) {
+        resyncing = resync;
+        everything = resync;
+        onIntroduced = newlyKnown;
         doubtful = _ -> true;
         files.clear();
-        mixed.clear();
+        doubtfulDirectories.clear();
     }
 
     /**
      * Sets the names that may refer to other files on the secondary, including everything below
      * them.
      */
-    public void doubt(Predicate<Entry> names) {
+    public void setDoubtfulNames(Predicate<Entry> names) {
         doubtful = names;
         everything = false;
     }
@@ -84,24 +84,24 @@ public final class KnownFiles {
     }
 
     /** Ends the resync: all names now refer to the same files on both nodes. */
-    public void strict() {
-        lenient = false;
+    public void endResync() {
+        resyncing = false;
         everything = false;
-        unseen = _ -> {};
-        listing = _ -> {};
-        mixed.clear();
+        onIntroduced = _ -> {};
+        nameListener = _ -> {};
+        doubtfulDirectories.clear();
     }
 
     /** Whether a resync is under way, so that the secondary's tree mixes old and new data. */
-    public boolean lenient() {
-        return lenient;
+    public boolean isResyncing() {
+        return resyncing;
     }
 
     void close() {
         files.clear();
-        mixed.clear();
-        listing = _ -> {};
-        unseen = _ -> {};
+        doubtfulDirectories.clear();
+        nameListener = _ -> {};
+        onIntroduced = _ -> {};
     }
 
     public boolean has(FileId file) {
@@ -122,61 +122,61 @@ public final class KnownFiles {
      * session has ended. This may wait, so call it only while no name on the path can change.
      */
     public boolean introduce(FileId file) throws IOException {
-        Way way = introduceNow(file);
-        while (way == Way.NO_ROOM && sender.awaitRoom(FOR_ONE)) {
-            way = introduceNow(file);
+        Result result = introduceNow(file);
+        while (result == Result.NO_SLOT && sender.awaitSlots(OPERATIONS_PER_NAME)) {
+            result = introduceNow(file);
         }
-        return way == Way.KNOWN;
+        return result == Result.KNOWN;
     }
 
     /**
      * Introduces a file and the directories on its path without ever waiting, so that what it has
      * looked up is still true when it is sent.
      */
-    Way introduceNow(FileId file) throws IOException {
+    Result introduceNow(FileId file) throws IOException {
         if (has(file)) {
-            return Way.KNOWN;
+            return Result.KNOWN;
         }
         Optional<Path> path = tree.path(file);
         if (path.isEmpty()) {
-            return Way.NAMELESS;
+            return Result.NAMELESS;
         }
         FileId at = path.get().root();
         for (Name name : path.get().names()) {
             Optional<TreeAccess.Node> node = tree.lookup(at, name);
             if (node.isEmpty()) {
-                return Way.NAMELESS;
+                return Result.NAMELESS;
             }
             if (!has(node.get().id())) {
-                if (!sender.room(FOR_ONE)) {
-                    return Way.NO_ROOM;
+                if (!sender.hasSlots(OPERATIONS_PER_NAME)) {
+                    return Result.NO_SLOT;
                 }
                 introduce(new Entry(at, name), node.get());
             }
             at = node.get().id();
         }
-        return at.equals(file) ? Way.KNOWN : Way.NAMELESS;
+        return at.equals(file) ? Result.KNOWN : Result.NAMELESS;
     }
 
     /**
      * Introduces the file with this name before the name is moved. During a resync this is needed
      * even if the secondary knows the file by another of its names.
      */
-    Way introduceNow(Entry entry) throws IOException {
-        Way parent = introduceNow(entry.parent());
-        if (parent != Way.KNOWN) {
+    Result introduceNow(Entry entry) throws IOException {
+        Result parent = introduceNow(entry.parent());
+        if (parent != Result.KNOWN) {
             return parent;
         }
         Optional<TreeAccess.Node> node = tree.lookup(entry.parent(), entry.name());
         boolean other = node.isPresent() && !node.get().directory() && node.get().links() > 1;
         if (node.isEmpty() || (has(node.get().id()) && !other)) {
-            return Way.KNOWN;
+            return Result.KNOWN;
         }
-        if (!sender.room(FOR_ONE)) {
-            return Way.NO_ROOM;
+        if (!sender.hasSlots(OPERATIONS_PER_NAME)) {
+            return Result.NO_SLOT;
         }
         introduce(entry, node.get());
-        return Way.KNOWN;
+        return Result.KNOWN;
     }
 
     /**
@@ -184,17 +184,17 @@ public final class KnownFiles {
      * many operations are in flight. Call it only while no name can change.
      */
     public void introduce(Entry entry) throws IOException {
-        Way way = introduceNow(entry);
-        while (way == Way.NO_ROOM && sender.awaitRoom(FOR_ONE)) {
-            way = introduceNow(entry);
+        Result result = introduceNow(entry);
+        while (result == Result.NO_SLOT && sender.awaitSlots(OPERATIONS_PER_NAME)) {
+            result = introduceNow(entry);
         }
     }
 
     private void introduce(Entry entry, TreeAccess.Node node) throws IOException {
-        if (lenient && (doubtful.test(entry) || mixed.contains(entry.parent()))) {
+        if (resyncing && (doubtful.test(entry) || doubtfulDirectories.contains(entry.parent()))) {
             ensure(entry, node);
         } else {
-            sender.internal(new Operation.Introduce(node.id(), entry));
+            sender.sendInternal(new Operation.Introduce(node.id(), entry));
             add(node.id());
         }
     }
@@ -205,11 +205,11 @@ public final class KnownFiles {
      */
     public void ensure(Entry entry, TreeAccess.Node node) throws IOException {
         int single = Operation.Listing.SINGLE;
-        sender.internal(
+        sender.sendInternal(
                 new Operation.Listing(
                         entry.parent(), single, false, List.of(Encoding.listed(entry, node))));
-        if (ensured(entry, node) && !node.symlink()) {
-            unseen.accept(node.id());
+        if (listed(entry, node) && !node.symlink()) {
+            onIntroduced.accept(node.id());
         }
     }
 
@@ -217,36 +217,35 @@ public final class KnownFiles {
      * Records that a listing has introduced this file, and sends the target and extended attributes
      * of a symbolic link. Returns whether the secondary did not know the file before.
      */
-    public boolean ensured(Entry entry, TreeAccess.Node node) throws IOException {
+    public boolean listed(Entry entry, TreeAccess.Node node) throws IOException {
         if (node.symlink()) {
-            sender.internal(created(entry, node));
+            sender.sendInternal(createOperation(entry, node));
             List<Operation.ExtendedAttribute> extended = tree.extended(node.id());
-            if (!extended
-                    .isEmpty()) { // The secondary has cleared the attributes of a link that it
-                                  // already had.
-                sender.internal(new Operation.Extended(node.id(), extended));
+            if (!extended.isEmpty()) { // The secondary has cleared the attributes of a link that it
+                // already had.
+                sender.sendInternal(new Operation.Extended(node.id(), extended));
             }
         }
         if (node.directory()) {
-            mixed.add(node.id());
+            doubtfulDirectories.add(node.id());
         }
         return files.add(node.id());
     }
 
     /** Sets the listener for new names, which is the directory listing in progress. */
-    public void lists(Consumer<Entry> now) {
-        listing = now;
+    public void setNameListener(Consumer<Entry> now) {
+        nameListener = now;
     }
 
     /**
      * Notifies the listing in progress of a new name, which the secondary learns from the stream.
      */
-    void named(Entry entry) {
-        listing.accept(entry);
+    void nameCreated(Entry entry) {
+        nameListener.accept(entry);
     }
 
     /** The operation that creates a file of this kind. */
-    Operation.Create created(Entry entry, TreeAccess.Node node) throws IOException {
+    Operation.Create createOperation(Entry entry, TreeAccess.Node node) throws IOException {
         Attributes parent = tree.stat(entry.parent()).attributes();
         return new Operation.Create(
                 entry.parent(),

@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import safekit.core.replication.Latencies;
+import safekit.core.replication.LatencyHistogram;
 import safekit.core.replication.Outstanding;
 import safekit.linux.fuse.Reply;
 
@@ -21,7 +21,7 @@ public final class OperationsInFlight {
 
     private final Outstanding outstanding = new Outstanding(CAPACITY);
     private final LongSupplier clock;
-    private final Latencies latencies;
+    private final LatencyHistogram latencies;
     private final @Nullable Reply[] replies = new Reply[CAPACITY];
     private final ArrayDeque<WaitingSync> syncs = new ArrayDeque<>();
 
@@ -31,7 +31,7 @@ public final class OperationsInFlight {
      * @param clock in nanoseconds
      * @param latencies records the latency of replicated operations
      */
-    OperationsInFlight(LongSupplier clock, Latencies latencies) {
+    OperationsInFlight(LongSupplier clock, LatencyHistogram latencies) {
         this.clock = clock;
         this.latencies = latencies;
     }
@@ -55,12 +55,12 @@ public final class OperationsInFlight {
     }
 
     /** Whether the reply to this operation is still held back. */
-    boolean holds(long sequence) {
+    boolean isReplyPending(long sequence) {
         return sequence != Outstanding.NONE && replies[index(sequence)] != null;
     }
 
     /** Moves the replies that may be sent now into {@code answers}. */
-    void collect(Answers answers) {
+    void collect(ReplyBatch answers) {
         collectChanges(answers);
         for (int left = syncs.size(); left > 0; left--) {
             WaitingSync sync = syncs.remove();
@@ -75,7 +75,7 @@ public final class OperationsInFlight {
         }
     }
 
-    private void collectChanges(Answers answers) {
+    private void collectChanges(ReplyBatch answers) {
         long now = Outstanding.NONE;
         for (long sequence = outstanding.take();
                 sequence != Outstanding.NONE;

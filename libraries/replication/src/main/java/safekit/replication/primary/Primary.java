@@ -31,16 +31,16 @@ public final class Primary {
     private final TreeAccess tree;
     private final Sender sender;
     private final ChangeLog log;
-    private final ChangeRecords facts;
-    private final Translation translation;
+    private final ChangeRecords changeRecords;
+    private final ChangeTranslator translator;
 
     private final ReplicationSettings settings;
 
     /** A change that cannot begin within this time fails. */
-    private final long patienceNanos;
+    private final long timeoutNanos;
 
     private final Runnable diverged;
-    private Runnable diskDoubted = () -> {};
+    private Runnable diskErrorListener = () -> {};
     private boolean draining;
 
     /**
@@ -57,10 +57,10 @@ public final class Primary {
         this.tree = tree;
         this.sender = sender;
         this.log = log;
-        this.facts = new ChangeRecords(tree);
-        this.translation = new Translation(tree, sender);
+        this.changeRecords = new ChangeRecords(tree);
+        this.translator = new ChangeTranslator(tree, sender);
         this.settings = settings;
-        patienceNanos = 2 * Math.max(settings.lockTimeoutNanos(), settings.sendTimeoutNanos());
+        timeoutNanos = 2 * Math.max(settings.lockTimeoutNanos(), settings.sendTimeoutNanos());
         this.diverged = diverged;
     }
 
@@ -68,8 +68,8 @@ public final class Primary {
      * Sets the callback for when the local disk rejects a change that the secondary could apply.
      * Called once.
      */
-    public void whenDiskIsDoubted(Runnable told) {
-        diskDoubted = told;
+    public void onDiskError(Runnable listener) {
+        diskErrorListener = listener;
     }
 
     /** The sink to which the mount of this directory reports its changes. */
@@ -78,7 +78,7 @@ public final class Primary {
     }
 
     /** Refuses new changes, or accepts them again. The caller holds the lock. */
-    public void draining(boolean on) {
+    public void setDraining(boolean on) {
         draining = on;
     }
 
@@ -91,14 +91,14 @@ public final class Primary {
                 () -> {
                     if (sender.known.has(file)) {
                         sender.known.forget(file);
-                        sender.internal(new Operation.Forget(file));
+                        sender.sendInternal(new Operation.Forget(file));
                     }
                 });
     }
 
     int before(FileChange changed) {
         sender.lock.lock();
-        Answers answers = sender.changeLocks.of(changed.change()).answers;
+        ReplyBatch answers = sender.changeLocks.of(changed.change()).answers;
         try {
             int refusal = admit(changed);
             if (refusal == 0) {
@@ -108,7 +108,7 @@ public final class Primary {
         } catch (IOException failed) {
             return EIO;
         } finally {
-            sender.answers(answers);
+            sender.collectReplies(answers);
             sender.lock.unlock();
             sender.flush(changed.change().kind == Change.Kind.SYNC);
             answers.send();
@@ -119,31 +119,31 @@ public final class Primary {
      * Finds the path of the file, if it will be needed. That may take long, so it happens without
      * the lock.
      */
-    private void place(FileChange changed) throws IOException {
-        if (asksForWay(changed.change().kind, changed.file())) {
+    private void preloadPath(FileChange changed) throws IOException {
+        if (needsPath(changed.change().kind, changed.file())) {
             sender.lock.unlock();
             try {
-                LoggedFiles.place(tree, changed.file(), Optional.empty());
+                LoggedFiles.preloadPath(tree, changed.file(), Optional.empty());
             } finally {
                 sender.lock.lock();
             }
         }
     }
 
-    private boolean asksForWay(Change.Kind kind, FileId file) {
-        if (ChangeLocks.ofNames(kind)) {
+    private boolean needsPath(Change.Kind kind, FileId file) {
+        if (ChangeLocks.changesNames(kind)) {
             return kind == Change.Kind.LINK;
         }
         boolean logged =
                 kind == Change.Kind.SYNC
-                        || log.tracker().fresh(file)
-                        || log.tracker().leadsTo(file);
-        return !logged || (sender.forwards() && !sender.known.has(file));
+                        || log.tracker().isFresh(file)
+                        || log.tracker().hasPathTo(file);
+        return !logged || (sender.isReplicating() && !sender.known.has(file));
     }
 
     private int admit(FileChange changed) throws IOException {
-        place(changed);
-        long deadline = System.nanoTime() + patienceNanos;
+        preloadPath(changed);
+        long deadline = System.nanoTime() + timeoutNanos;
         while (true) {
             int refusal = refusal(changed.change().kind);
             if (refusal != 0) {
@@ -151,15 +151,16 @@ public final class Primary {
             }
             boolean throttled = sender.throttles(changed.change());
             if (throttled) { // Throttling means that the secondary responds, so restart the
-                             // timeout.
-                deadline = System.nanoTime() + patienceNanos;
+                // timeout.
+                deadline = System.nanoTime() + timeoutNanos;
             }
-            boolean room = !throttled && !sender.congested();
-            boolean now = room && !held(changed) && ready(changed) && !log.broken();
-            if (now && logged(changed)) {
+            boolean room = !throttled && !sender.isCongested();
+            boolean now =
+                    room && !isBlocked(changed) && canResolvePaths(changed) && !log.isBroken();
+            if (now && appendMissingRecords(changed)) {
                 continue; // The lock was released, so check everything again.
             }
-            if (now && introduced(changed)) {
+            if (now && tryIntroduce(changed)) {
                 return 0;
             }
             if (!sender.await(deadline)) {
@@ -171,9 +172,9 @@ public final class Primary {
     /**
      * Appends the records that the log lacks for the change. Returns false when it lacks nothing.
      */
-    private boolean logged(FileChange changed) throws IOException {
-        List<LogRecord> missing = facts.missing(changed, log.tracker());
-        if (missing.isEmpty() || log.degraded()) {
+    private boolean appendMissingRecords(FileChange changed) throws IOException {
+        List<LogRecord> missing = changeRecords.missing(changed, log.tracker());
+        if (missing.isEmpty() || log.isDegraded()) {
             return false;
         }
         log.append(missing, sender);
@@ -184,21 +185,22 @@ public final class Primary {
      * Introduces the changed file to the secondary. Returns false when there is no room for that
      * now.
      */
-    private boolean introduced(FileChange changed) throws IOException {
-        if (!sender.forwards() || !changesKnown(changed.change())) {
+    private boolean tryIntroduce(FileChange changed) throws IOException {
+        if (!sender.isReplicating() || !needsKnownFile(changed.change())) {
             return true;
         }
-        KnownFiles.Way way =
+        KnownFiles.Result result =
                 changed.change().kind == Change.Kind.RENAME
-                        ? renamed(changed)
+                        ? introduceRenamed(changed)
                         : sender.known.introduceNow(changed.file());
-        return way != KnownFiles.Way.NO_ROOM && !sender.flight().outstanding().full();
+        return result != KnownFiles.Result.NO_SLOT && !sender.inFlight().outstanding().full();
     }
 
-    private KnownFiles.Way renamed(FileChange changed) throws IOException {
-        KnownFiles.Way way = sender.known.introduceNow(changed.entry());
-        boolean both = way == KnownFiles.Way.KNOWN && Translation.exchanges(changed.change());
-        return both ? sender.known.introduceNow(changed.newEntry()) : way;
+    private KnownFiles.Result introduceRenamed(FileChange changed) throws IOException {
+        KnownFiles.Result result = sender.known.introduceNow(changed.entry());
+        boolean both =
+                result == KnownFiles.Result.KNOWN && ChangeTranslator.exchanges(changed.change());
+        return both ? sender.known.introduceNow(changed.newEntry()) : result;
     }
 
     /**
@@ -206,12 +208,12 @@ public final class Primary {
      * name is introduced by its old one. A rename needs this only during a resync, when the name
      * may refer to another file there, or for an exchange, because the times of both files follow.
      */
-    private boolean changesKnown(Change change) {
+    private boolean needsKnownFile(Change change) {
         Change.Kind kind = change.kind;
-        return !ChangeLocks.ofNames(kind)
+        return !ChangeLocks.changesNames(kind)
                 || kind == Change.Kind.LINK
-                || Translation.exchanges(change)
-                || (kind == Change.Kind.RENAME && sender.known.lenient());
+                || ChangeTranslator.exchanges(change)
+                || (kind == Change.Kind.RENAME && sender.known.isResyncing());
     }
 
     private int refusal(Change.Kind kind) {
@@ -221,74 +223,80 @@ public final class Primary {
         return sender.rule() == Outstanding.Rule.NOTHING ? EIO : 0;
     }
 
-    private boolean held(FileChange changed) {
+    private boolean isBlocked(FileChange changed) {
         Change.Kind kind = changed.change().kind;
-        boolean names = ChangeLocks.ofNames(kind);
+        boolean names = ChangeLocks.changesNames(kind);
         FileId file = names ? FileId.root(0) : changed.file();
-        return sender.changeLocks.held(kind, file, changed.from(), changed.to());
+        return sender.changeLocks.isBlocked(kind, file, changed.from(), changed.to());
     }
 
     /**
      * Whether the paths of files can be looked up now. They cannot while a name is being changed.
      */
-    private boolean ready(FileChange changed) {
-        boolean names = ChangeLocks.ofNames(changed.change().kind);
-        return names || sender.changeLocks.namesStill() || settledWrite(changed);
+    private boolean canResolvePaths(FileChange changed) {
+        boolean names = ChangeLocks.changesNames(changed.change().kind);
+        return names || sender.changeLocks.noNameChanging() || isWriteWithoutLookup(changed);
     }
 
-    private boolean settledWrite(FileChange changed) {
+    private boolean isWriteWithoutLookup(FileChange changed) {
         Change change = changed.change();
         FileId file = changed.file();
         return change.kind == Change.Kind.WRITE
-                && (!sender.forwards() || sender.known.has(file))
+                && (!sender.isReplicating() || sender.known.has(file))
                 && log.tracker()
                         .covers(file.number(), file.generation(), change.offset, change.length);
     }
 
     private void begin(FileChange changed) throws IOException {
         Change change = changed.change();
-        ChangeLocks.One one = sender.changeLocks.of(change);
-        one.kind = change.kind;
-        one.sequence = 0;
-        one.travelled = false;
-        boolean names = ChangeLocks.ofNames(change.kind);
-        one.file = names ? FileId.root(0) : changed.file();
-        one.from = changed.from();
-        one.to = changed.to();
-        one.flight = sender.flight();
+        ChangeLocks.PendingChange pending = sender.changeLocks.of(change);
+        pending.kind = change.kind;
+        pending.sequence = 0;
+        pending.dataSent = false;
+        boolean names = ChangeLocks.changesNames(change.kind);
+        pending.file = names ? FileId.root(0) : changed.file();
+        pending.from = changed.from();
+        pending.to = changed.to();
+        pending.flight = sender.inFlight();
         if (names) {
-            one.victim = victim(changed);
-            sender.moves.begins(changed, tree);
+            pending.victim = victim(changed);
+            sender.moves.changeBegins(changed, tree);
         }
         switch (change.kind) {
-            case WRITE -> write(one, change);
-            case SYNC -> sync(one, change);
+            case WRITE -> write(pending, change);
+            case SYNC -> sync(pending, change);
             default -> {}
         }
-        sender.changeLocks.begin(one);
+        sender.changeLocks.begin(pending);
     }
 
     private @Nullable FileId victim(FileChange changed) {
         // The secondary may lack the file's other names, so it must be introduced again.
         boolean unsure =
-                sender.known.everythingInDoubt() || (tree.hidesNames() && !sender.known.lenient());
+                sender.known.everythingInDoubt()
+                        || (tree.hidesNames() && !sender.known.isResyncing());
         boolean only = changed.change().last || unsure;
-        return only && !Translation.exchanges(changed.change()) ? changed.replaced() : null;
+        return only && !ChangeTranslator.exchanges(changed.change()) ? changed.replaced() : null;
     }
 
-    private void write(ChangeLocks.One one, Change change) {
-        FileId file = one.file;
+    private void write(ChangeLocks.PendingChange pending, Change change) {
+        FileId file = pending.file;
         log.fine().written(file.number(), file.generation(), change.offset, change.length);
-        one.sequence = sender.begin(change.length);
-        if (!sender.forwards()) {
+        pending.sequence = sender.begin(change.length);
+        if (!sender.isReplicating()) {
             sender.unsentBytes += change.length;
             return;
         }
-        if (sender.known.has(one.file)) {
-            sender.travel(one.sequence, one.file, change.offset, change.data, (int) change.length);
-            one.travelled = true;
+        if (sender.known.has(pending.file)) {
+            sender.enqueueChange(
+                    pending.sequence,
+                    pending.file,
+                    change.offset,
+                    change.data,
+                    (int) change.length);
+            pending.dataSent = true;
         } else {
-            sender.travel(one.sequence, Encoding.of(new Operation.Forget(one.file)));
+            sender.enqueueChange(pending.sequence, Encoding.of(new Operation.Forget(pending.file)));
         }
     }
 
@@ -296,90 +304,92 @@ public final class Primary {
      * Sends an fsync to the secondary under {@code async="none"}, so that it waits for that disk
      * too. Otherwise it waits only for the changes that were answered early.
      */
-    private void sync(ChangeLocks.One one, Change change) {
-        Outstanding outstanding = sender.flight().outstanding();
-        one.barrier = outstanding.passed(outstanding.barrier()) ? 0 : outstanding.barrier();
-        one.begun = sender.now();
-        if (sender.forwards() && !settings.acknowledgeOnReceipt()) {
-            boolean known = sender.known.has(one.file);
-            one.sequence = sender.beginSync(known);
+    private void sync(ChangeLocks.PendingChange pending, Change change) {
+        Outstanding outstanding = sender.inFlight().outstanding();
+        pending.barrier = outstanding.passed(outstanding.barrier()) ? 0 : outstanding.barrier();
+        pending.begun = sender.now();
+        if (sender.isReplicating() && !settings.acknowledgeOnReceipt()) {
+            boolean known = sender.known.has(pending.file);
+            pending.sequence = sender.beginSync(known);
             Operation operation =
                     known
-                            ? new Operation.Sync(one.file, change.flags == 1)
-                            : new Operation.Forget(one.file);
-            sender.travel(one.sequence, Encoding.of(operation));
+                            ? new Operation.Sync(pending.file, change.flags == 1)
+                            : new Operation.Forget(pending.file);
+            sender.enqueueChange(pending.sequence, Encoding.of(operation));
         }
     }
 
     void after(FileChange changed, int errno, Reply reply) {
         sender.lock.lock();
-        ChangeLocks.One one = sender.changeLocks.of(changed.change());
+        ChangeLocks.PendingChange pending = sender.changeLocks.of(changed.change());
         boolean awaited;
         try {
-            ended(changed, one, errno, reply);
+            ended(changed, pending, errno, reply);
         } finally {
-            sender.changeLocks.end(one);
-            sender.answers(one.answers);
-            awaited = sender.flight().holds(one.sequence);
+            sender.changeLocks.end(pending);
+            sender.collectReplies(pending.answers);
+            awaited = sender.inFlight().isReplyPending(pending.sequence);
             sender.changed.signalAll();
             sender.lock.unlock();
         }
         sender.flush(awaited);
-        one.answers.send();
+        pending.answers.send();
     }
 
-    private void ended(FileChange changed, ChangeLocks.One one, int errno, Reply reply) {
-        if (one.travelled) { // Only now, or a tick could send the modification time from before the
-                             // write.
-            sender.touch(one.file);
+    private void ended(
+            FileChange changed, ChangeLocks.PendingChange pending, int errno, Reply reply) {
+        if (pending.dataSent) { // Only now, or a tick could send the modification time from before
+            // the
+            // write.
+            sender.markTimesDirty(pending.file);
         }
         if (errno == 0) {
-            made(changed);
+            markFresh(changed);
         } else if ((errno == EIO || errno == EROFS) && sender.rule() == Outstanding.Rule.PAIRED) {
-            diskDoubted.run();
+            diskErrorListener.run();
         }
-        boolean begun = one.sequence != 0;
+        boolean begun = pending.sequence != 0;
         if (begun) { // Before the repair below, which may wait for this operation to complete.
-            done(changed, one, reply);
+            done(changed, pending, reply);
         }
         try {
             if (errno != 0 && !changed.change().uncertain) {
-                failed(changed, one);
+                repairFailed(changed, pending);
             } else if (!begun && changed.change().kind != Change.Kind.SYNC) {
-                operation(changed, one);
+                sendOperation(changed, pending);
             }
         } catch (IOException lost) {
             diverged.run();
         }
         if (!begun) {
-            done(changed, one, reply);
+            done(changed, pending, reply);
         }
     }
 
     /** Records that a file is new. Changes of a new file need no records in the log. */
-    private void made(FileChange changed) {
+    private void markFresh(FileChange changed) {
         switch (changed.change().kind) {
             case CREATE, MKDIR, MKNOD, SYMLINK ->
-                    log.tracker().made(changed.file(), Optional.of(changed.entry()));
-            case TMPFILE -> log.tracker().made(changed.file(), Optional.empty());
+                    log.tracker().fileCreated(changed.file(), Optional.of(changed.entry()));
+            case TMPFILE -> log.tracker().fileCreated(changed.file(), Optional.empty());
             default -> {}
         }
     }
 
-    private static void done(FileChange changed, ChangeLocks.One one, Reply reply) {
-        OperationsInFlight flight = Objects.requireNonNull(one.flight);
-        boolean over = flight.outstanding().rule() == Outstanding.Rule.NOTHING;
-        if (one.sequence != 0) {
-            flight.done(one.sequence, over ? null : reply);
-            if (over) {
-                one.answers.add(reply, EIO);
+    private static void done(FileChange changed, ChangeLocks.PendingChange pending, Reply reply) {
+        OperationsInFlight flight = Objects.requireNonNull(pending.flight);
+        boolean aborted = flight.outstanding().rule() == Outstanding.Rule.NOTHING;
+        if (pending.sequence != 0) {
+            flight.done(pending.sequence, aborted ? null : reply);
+            if (aborted) {
+                pending.answers.add(reply, EIO);
             }
         } else if (changed.change().kind != Change.Kind.SYNC) {
-            one.answers.add(reply, over ? EIO : 0);
-        } else if (one.barrier == 0 || over) {
-            one.answers.add(reply, flight.outstanding().passed(one.barrier) ? 0 : EIO);
+            pending.answers.add(reply, aborted ? EIO : 0);
+        } else if (pending.barrier == 0 || aborted) {
+            pending.answers.add(reply, flight.outstanding().passed(pending.barrier) ? 0 : EIO);
         } else {
-            flight.synced(one.barrier, one.begun, reply);
+            flight.synced(pending.barrier, pending.begun, reply);
         }
     }
 
@@ -387,22 +397,24 @@ public final class Primary {
      * Called when this node failed to make a change. If data was already sent, the secondary gets
      * the right data again.
      */
-    private void failed(FileChange changed, ChangeLocks.One one) throws IOException {
+    private void repairFailed(FileChange changed, ChangeLocks.PendingChange pending)
+            throws IOException {
         if (changed.change().kind == Change.Kind.ALLOCATE) {
-            sender.touch(one.file); // The file may have been extended and truncated again.
+            sender.markTimesDirty(
+                    pending.file); // The file may have been extended and truncated again.
         }
         if (changed.change().kind == Change.Kind.RENAME) {
-            translation.touchParents(changed); // ext4 makes a whiteout before it refuses.
-            log.append(facts.undone(changed, log.tracker()), sender);
+            translator.touchParents(changed); // ext4 makes a whiteout before it refuses.
+            log.append(changeRecords.afterFailedRename(changed, log.tracker()), sender);
         }
-        if (one.travelled && sender.forwards() && sender.known.has(one.file)) {
-            TreeAccess.Node node = tree.stat(one.file);
-            sender.internal(
+        if (pending.dataSent && sender.isReplicating() && sender.known.has(pending.file)) {
+            TreeAccess.Node node = tree.stat(pending.file);
+            sender.sendInternal(
                     new Operation.Truncate(
-                            one.file, node.size(), node.attributes().modified(), false));
-            ByteBuffer data = ByteBuffer.allocate((int) (one.to - one.from));
-            tree.read(one.file, one.from, data);
-            sender.internal(Encoding.copy(one.file, one.from, data.flip()));
+                            pending.file, node.size(), node.attributes().modified(), false));
+            ByteBuffer data = ByteBuffer.allocate((int) (pending.to - pending.from));
+            tree.read(pending.file, pending.from, data);
+            sender.sendInternal(Encoding.copy(pending.file, pending.from, data.flip()));
         }
     }
 
@@ -410,21 +422,22 @@ public final class Primary {
      * Gives the change a number, and sends it. Does nothing when the change was already answered by
      * a rule.
      */
-    private void operation(FileChange changed, ChangeLocks.One one) {
-        Operation operation = translated(changed, one);
-        while (counts(one) && sender.flight().outstanding().room() < Translation.PLACES) {
+    private void sendOperation(FileChange changed, ChangeLocks.PendingChange pending) {
+        Operation operation = translate(changed, pending);
+        while (canBeConfirmed(pending)
+                && sender.inFlight().outstanding().freeSlots() < ChangeTranslator.MAX_OPERATIONS) {
             sender.changed.awaitUninterruptibly();
         }
-        if (!counts(one)) {
+        if (!canBeConfirmed(pending)) {
             return;
         }
-        one.sequence = sender.begin(0);
+        pending.sequence = sender.begin(0);
         if (operation == null) {
             return;
         }
-        sender.travel(one.sequence, Encoding.of(operation));
+        sender.enqueueChange(pending.sequence, Encoding.of(operation));
         try {
-            translation.follow(changed, one.victim);
+            translator.sendFollowUps(changed, pending.victim);
         } catch (IOException lost) {
             diverged.run();
         }
@@ -434,17 +447,20 @@ public final class Primary {
      * Whether the change's operation can still be confirmed: the rule has not been NOTHING since
      * the change began.
      */
-    private boolean counts(ChangeLocks.One one) {
-        return sender.flight().equals(one.flight) && sender.rule() != Outstanding.Rule.NOTHING;
+    private boolean canBeConfirmed(ChangeLocks.PendingChange pending) {
+        return sender.inFlight().equals(pending.flight)
+                && sender.rule() != Outstanding.Rule.NOTHING;
     }
 
     /**
      * The operation to send; null when nothing is sent. The number then stays unused, and the
      * secondary refuses a stream with such a gap.
      */
-    private @Nullable Operation translated(FileChange changed, ChangeLocks.One one) {
+    private @Nullable Operation translate(FileChange changed, ChangeLocks.PendingChange pending) {
         try {
-            return sender.forwards() && counts(one) ? translation.of(changed, one) : null;
+            return sender.isReplicating() && canBeConfirmed(pending)
+                    ? translator.of(changed, pending)
+                    : null;
         } catch (IOException lost) {
             diverged.run();
             return null;

@@ -3,7 +3,7 @@ package safekit.replication.primary;
 import safekit.linux.fuse.Change;
 import safekit.linux.fuse.ChangeSink;
 import safekit.linux.fuse.Reply;
-import safekit.replication.settings.Fatal;
+import safekit.replication.settings.FatalErrors;
 import safekit.replication.tree.TreeAccess;
 
 /**
@@ -16,7 +16,7 @@ record PrimarySink(Primary primary, int directory, TreeAccess tree) implements C
         try {
             return primary.before(new FileChange(directory, change, tree));
         } catch (RuntimeException | Error bug) {
-            Fatal.end(bug);
+            FatalErrors.report(bug);
             throw bug;
         }
     }
@@ -26,7 +26,7 @@ record PrimarySink(Primary primary, int directory, TreeAccess tree) implements C
         try {
             primary.after(new FileChange(directory, change, tree), errno, reply);
         } catch (RuntimeException | Error bug) {
-            Fatal.end(bug);
+            FatalErrors.report(bug);
             throw bug;
         }
     }
@@ -36,7 +36,7 @@ record PrimarySink(Primary primary, int directory, TreeAccess tree) implements C
         try {
             primary.gone(tree.id(directory, inode, generation));
         } catch (RuntimeException | Error bug) {
-            Fatal.end(bug);
+            FatalErrors.report(bug);
             throw bug;
         }
     }

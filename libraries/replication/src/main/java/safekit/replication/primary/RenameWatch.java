@@ -14,7 +14,7 @@ public final class RenameWatch {
     private boolean seen;
 
     /** Begins to watch. The search may begin when the changes in progress have ended. */
-    public void watch() {
+    public void start() {
         watched = true;
         seen = false;
     }
@@ -23,21 +23,22 @@ public final class RenameWatch {
      * Ends the watch. Returns whether no directory or hard-linked file has gained or lost a name
      * meanwhile.
      */
-    public boolean none() {
+    public boolean stopUndisturbed() {
         boolean none = watched && !seen;
         watched = false;
         return none;
     }
 
     /** Called when a change begins. */
-    void begins(FileChange changed, TreeAccess tree) throws IOException {
+    void changeBegins(FileChange changed, TreeAccess tree) throws IOException {
         if (watched && !seen) {
             seen =
                     switch (changed.change().kind) {
                         case LINK -> true;
-                        case UNLINK -> matters(tree, changed.entry());
+                        case UNLINK -> isDirectoryOrHardLinked(tree, changed.entry());
                         case RENAME ->
-                                matters(tree, changed.entry()) || matters(tree, changed.newEntry());
+                                isDirectoryOrHardLinked(tree, changed.entry())
+                                        || isDirectoryOrHardLinked(tree, changed.newEntry());
                         case CREATE, MKDIR, MKNOD, SYMLINK, TMPFILE, RMDIR -> false;
                         case WRITE, TRUNCATE, ALLOCATE, ATTRIBUTES, SET_XATTR, REMOVE_XATTR, SYNC ->
                                 false;
@@ -45,7 +46,8 @@ public final class RenameWatch {
         }
     }
 
-    private static boolean matters(TreeAccess tree, Entry entry) throws IOException {
+    private static boolean isDirectoryOrHardLinked(TreeAccess tree, Entry entry)
+            throws IOException {
         Optional<TreeAccess.Node> node = tree.lookup(entry.parent(), entry.name());
         return node.isPresent() && (node.get().directory() || node.get().links() > 1);
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.protocol.wire.FrameType;
 import safekit.core.protocol.wire.Signal;
 import safekit.core.replication.FileId;
-import safekit.core.replication.Latencies;
+import safekit.core.replication.LatencyHistogram;
 import safekit.core.replication.Operation;
 import safekit.core.replication.Outstanding;
 import safekit.core.replication.SendWindow;
@@ -39,25 +39,28 @@ public final class Sender {
     public final RenameWatch moves = new RenameWatch();
     public final KnownFiles known;
 
-    /** Bytes written without a session since the {@link Meter} last read them. Under the lock. */
+    /**
+     * Bytes written without a session since the {@link TrafficMeter} last read them. Under the
+     * lock.
+     */
     long unsentBytes;
 
     private final TreeAccess tree;
     private final LongSupplier clock;
     private final Traffic traffic;
-    private final Latencies latencies = new Latencies();
+    private final LatencyHistogram latencies = new LatencyHistogram();
     private OperationsInFlight flight;
     private SendWindow window = new SendWindow();
     private volatile @Nullable Link link;
     private long session;
-    private boolean forwards;
+    private boolean replicating;
 
     /** Whether the rule is PAIRED. */
-    private volatile boolean together;
+    private volatile boolean paired;
 
     private boolean quiescing;
     private long checkpoints;
-    private final LinkedHashSet<FileId> touched = new LinkedHashSet<>();
+    private final LinkedHashSet<FileId> dirtyTimes = new LinkedHashSet<>();
 
     private final ReplicationSettings settings;
 
@@ -77,16 +80,16 @@ public final class Sender {
      * become ready.
      */
     public void locked(Runnable action) {
-        var answers = new Answers();
+        var replies = new ReplyBatch();
         lock.lock();
         try {
             action.run();
-            answers(answers);
+            collectReplies(replies);
             changed.signalAll();
         } finally {
             lock.unlock();
         }
-        answers.send();
+        replies.send();
     }
 
     /** A computation that needs the lock. */
@@ -154,7 +157,7 @@ public final class Sender {
         return settings.extentSize();
     }
 
-    public OperationsInFlight flight() {
+    public OperationsInFlight inFlight() {
         return flight;
     }
 
@@ -171,20 +174,20 @@ public final class Sender {
             flight = new OperationsInFlight(clock, latencies);
         }
         flight.outstanding().rule(rule);
-        together = rule == Outstanding.Rule.PAIRED;
+        paired = rule == Outstanding.Rule.PAIRED;
     }
 
     public long session() {
         return session;
     }
 
-    public boolean forwards() {
-        return forwards;
+    public boolean isReplicating() {
+        return replicating;
     }
 
     /** Whether a change has to wait before it begins. */
-    public boolean congested() {
-        return quiescing || flight.outstanding().full() || (forwards && linkFull());
+    public boolean isCongested() {
+        return quiescing || flight.outstanding().full() || (replicating && linkFull());
     }
 
     /** Whether a change has to wait for the {@link SendWindow} of a resync. */
@@ -195,7 +198,7 @@ public final class Sender {
 
     /** Whether changes are sent although nobody waits for their confirmation. */
     private boolean resyncing() {
-        return forwards && rule() == Outstanding.Rule.ALONE;
+        return replicating && rule() == Outstanding.Rule.ALONE;
     }
 
     /** The window of the current session. The caller holds the lock. */
@@ -223,12 +226,14 @@ public final class Sender {
      * Whether a resync should wait, to leave half of the slots for operations in flight to the
      * application.
      */
-    public boolean busy() {
-        return congested() || !room(OperationsInFlight.CAPACITY / 2) || (forwards && linkBusy());
+    public boolean isBusy() {
+        return isCongested()
+                || !hasSlots(OperationsInFlight.CAPACITY / 2)
+                || (replicating && linkBusy());
     }
 
     /** Blocks or unblocks new changes. A resync needs a moment without changes to begin. */
-    public void quiescing(boolean on) {
+    public void setQuiescing(boolean on) {
         quiescing = on;
         changed.signalAll();
     }
@@ -238,17 +243,17 @@ public final class Sender {
      * wait until the session has ended.
      */
     public void open(
-            long newSession, @Nullable Link to, boolean leniently, Consumer<FileId> newlyKnown) {
+            long newSession, @Nullable Link to, boolean resync, Consumer<FileId> newlyKnown) {
         if (rule() == Outstanding.Rule.NOTHING) {
             rule(Outstanding.Rule.FROZEN);
         }
         session = newSession;
         link = to;
         window = new SendWindow();
-        known.open(leniently, newlyKnown);
+        known.open(resync, newlyKnown);
         checkpoints = 0;
         flight.outstanding().open();
-        forwards = true;
+        replicating = true;
         checkpoint();
     }
 
@@ -257,17 +262,17 @@ public final class Sender {
      * is answered until the rule changes.
      */
     public void close() {
-        if (forwards) {
+        if (replicating) {
             if (rule() == Outstanding.Rule.PAIRED) {
                 flight.outstanding().rule(Outstanding.Rule.FROZEN);
             }
             flight.outstanding().close();
         }
-        forwards = false;
+        replicating = false;
         session = 0;
         link = null;
         known.close();
-        touched.clear();
+        dirtyTimes.clear();
     }
 
     /** Puts a checkpoint into the stream, and returns its number. */
@@ -286,7 +291,7 @@ public final class Sender {
 
     /**
      * Gives a change of the application its number. If changes are sent, the caller then calls
-     * {@link #travel}.
+     * {@link #enqueueChange}.
      */
     long begin(long bytes) {
         return flight.outstanding().begin(clock.getAsLong(), bytes, settings.commit());
@@ -306,7 +311,7 @@ public final class Sender {
      * Puts an operation into the stream under the number that {@link #begin} gave; {@link #flush}
      * must follow.
      */
-    void travel(long sequence, ByteBuffer operation) {
+    void enqueueChange(long sequence, ByteBuffer operation) {
         countChange(sequence, operation.remaining());
         queue(sequence, operation);
     }
@@ -328,7 +333,7 @@ public final class Sender {
      * Puts a write into the stream under the number that {@link #begin} gave, with the current
      * time; {@link #flush} must follow.
      */
-    void travel(long sequence, FileId file, long offset, MemorySegment data, int length) {
+    void enqueueChange(long sequence, FileId file, long offset, MemorySegment data, int length) {
         Link to = link;
         if (to != null) {
             traffic.replicated(length);
@@ -358,7 +363,7 @@ public final class Sender {
         if (to == null) {
             return;
         }
-        if (together && (awaited || !settings.commit().answersEarly())) {
+        if (paired && (awaited || !settings.commit().answersEarly())) {
             to.flush();
         } else {
             to.flushLater();
@@ -377,19 +382,19 @@ public final class Sender {
      * Sends an operation that no program waits for. Returns its number, or 0 when nothing is sent.
      * Waits for room until the session ends.
      */
-    long internal(ByteBuffer operation) {
+    long sendInternal(ByteBuffer operation) {
         OperationsInFlight now = flight;
-        while (now.outstanding().full() && forwards && now == flight) {
+        while (now.outstanding().full() && replicating && now == flight) {
             flushSoon();
             changed.awaitUninterruptibly();
         }
-        if (!forwards || rule() == Outstanding.Rule.NOTHING) {
+        if (!replicating || rule() == Outstanding.Rule.NOTHING) {
             return 0;
         }
         long sequence = flight.outstanding().begin(clock.getAsLong());
         window.sent(Flow.RESYNC, sequence, operation.remaining(), now());
         queue(sequence, operation);
-        if (together && settings.commit().answersEarly()) {
+        if (paired && settings.commit().answersEarly()) {
             flush(false);
         } else {
             flushSoon();
@@ -398,85 +403,85 @@ public final class Sender {
         return sequence;
     }
 
-    /** Sends data that a resync copies, as {@link #internal} does. */
+    /** Sends data that a resync copies, as {@link #sendInternal} does. */
     public long copy(ByteBuffer operation, long bytes) {
         traffic.copied(bytes);
-        return internal(operation);
+        return sendInternal(operation);
     }
 
-    public long internal(Operation operation) {
-        return internal(Encoding.of(operation));
+    public long sendInternal(Operation operation) {
+        return sendInternal(Encoding.of(operation));
     }
 
     /** Called when this node has done the operation. It is answered when the rule allows that. */
     void done(long sequence, @Nullable Reply reply) {
         flight.done(sequence, reply);
         if (reply == null) {
-            flight.collect(late);
+            flight.collect(deferredReplies);
         }
     }
 
     /** Whether this many operations can begin without waiting. */
-    boolean room(int operations) {
-        return !forwards || flight.outstanding().room() >= operations;
+    boolean hasSlots(int operations) {
+        return !replicating || flight.outstanding().freeSlots() >= operations;
     }
 
     /** Waits until this many operations can begin; false when the session has ended. */
-    public boolean awaitRoom(int operations) {
+    public boolean awaitSlots(int operations) {
         OperationsInFlight now = flight;
-        while (forwards && now == flight && !room(operations)) {
+        while (replicating && now == flight && !hasSlots(operations)) {
             flushSoon();
             changed.awaitUninterruptibly();
         }
-        return forwards && now == flight;
+        return replicating && now == flight;
     }
 
     /**
-     * Replies that became ready during {@link #internal}. The thread that releases the lock sends
-     * them.
+     * Replies that became ready during {@link #sendInternal}. The thread that releases the lock
+     * sends them.
      */
-    private final Answers late = new Answers();
+    private final ReplyBatch deferredReplies = new ReplyBatch();
 
     /** Takes the answers that may be sent now. The caller sends them without the lock. */
-    public void answers(Answers into) {
-        into.takeAll(late);
+    public void collectReplies(ReplyBatch into) {
+        into.takeAll(deferredReplies);
         flight.collect(into);
     }
 
     /** The times from sending changes to answering them. The caller holds the lock. */
-    Latencies latencies() {
+    LatencyHistogram latencies() {
         return latencies;
     }
 
     // ---- times
 
     /** Records that this file may have another modification time on the secondary. */
-    void touch(FileId file) {
-        if (forwards) {
-            touched.add(file);
+    void markTimesDirty(FileId file) {
+        if (replicating) {
+            dirtyTimes.add(file);
         }
     }
 
     /** How many files wait for {@link #sendTimes}, which sends the oldest first. */
-    int untimed() {
-        return forwards ? touched.size() : 0;
+    int dirtyTimesCount() {
+        return replicating ? dirtyTimes.size() : 0;
     }
 
     /** Whether {@link #sendTimes} has something to send. */
-    public boolean timesLeft() {
-        return forwards && !touched.isEmpty();
+    public boolean hasDirtyTimes() {
+        return replicating && !dirtyTimes.isEmpty();
     }
 
     /** Sends the times of files whose data changed, as many as there is room for. */
     public void sendTimes() {
-        while (timesLeft() && !flight.outstanding().full()) {
-            sendTime(touched.removeFirst());
+        while (hasDirtyTimes() && !flight.outstanding().full()) {
+            sendTime(dirtyTimes.removeFirst());
         }
     }
 
     /** Sends the times of this file now, if they are still to be sent. */
     public void sendTimes(FileId file) {
-        if (touched.remove(file)) {
+        if (dirtyTimes.remove(file)) {
             sendTime(file);
         }
     }
@@ -487,7 +492,7 @@ public final class Sender {
         }
         try {
             TreeAccess.Node node = tree.stat(file);
-            internal(
+            sendInternal(
                     new Operation.SetAttributes(
                             file, Operation.Mask.EQUAL, node.attributes(), node.accessed()));
         } catch (IOException gone) {

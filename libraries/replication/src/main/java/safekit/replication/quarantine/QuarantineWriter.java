@@ -24,7 +24,7 @@ public final class QuarantineWriter {
     private final Manifest manifest;
     private final Path lines;
     private final Path content;
-    private final long most;
+    private final long maxBytes;
     private long lineBytes;
     private long contentBytes;
 
@@ -37,7 +37,7 @@ public final class QuarantineWriter {
         this.contentBytes = contentBytes;
         lines = all.manifest(id);
         content = all.content(id);
-        most = (Files.getFileStore(all.directory()).getUsableSpace() + size()) / 2;
+        maxBytes = (Files.getFileStore(all.directory()).getUsableSpace() + size()) / 2;
     }
 
     /**
@@ -49,9 +49,9 @@ public final class QuarantineWriter {
             throws IOException {
         Optional<String> before = all.ofData(heading.own());
         if (before.isPresent()) {
-            long whole = wholeLines(all.manifest(before.get()));
+            long whole = completeLinesLength(all.manifest(before.get()));
             if (whole > 0) {
-                return again(all, before.get(), whole);
+                return reopen(all, before.get(), whole);
             }
             all.purge(before.get());
         }
@@ -70,13 +70,13 @@ public final class QuarantineWriter {
      * How many bytes of the manifest are whole lines. The last line may be incomplete after a power
      * failure.
      */
-    private static long wholeLines(Path manifest) throws IOException {
+    private static long completeLinesLength(Path manifest) throws IOException {
         return Files.exists(manifest)
                 ? 1 + Files.readString(manifest, StandardCharsets.US_ASCII).lastIndexOf('\n')
                 : 0;
     }
 
-    private static QuarantineWriter again(Quarantines all, String id, long whole)
+    private static QuarantineWriter reopen(Quarantines all, String id, long whole)
             throws IOException {
         long content = Files.exists(all.content(id)) ? Files.size(all.content(id)) : 0;
         return new QuarantineWriter(all, id, all.read(id), whole, content);
@@ -100,27 +100,27 @@ public final class QuarantineWriter {
      * Whether this many more bytes may be saved. The quarantine may take half of the free space.
      */
     public boolean hasRoomFor(long bytes) {
-        return size() + bytes <= most;
+        return size() + bytes <= maxBytes;
     }
 
     /** The position at which the next content will begin. */
-    public long at() {
+    public long contentPosition() {
         return contentBytes;
     }
 
     /** Appends content to the quarantine, then these lines, which may name it, to the manifest. */
-    public void keep(ByteBuffer bytes, List<ManifestLine> facts) throws IOException {
+    public void save(ByteBuffer bytes, List<ManifestLine> entries) throws IOException {
         contentBytes = write(content, contentBytes, bytes);
-        append(facts);
+        append(entries);
     }
 
     /** Appends these lines to the manifest. */
-    public void append(List<ManifestLine> facts) throws IOException {
+    public void append(List<ManifestLine> entries) throws IOException {
         var text = new StringBuilder();
-        facts.forEach(fact -> text.append(fact.text()).append('\n'));
+        entries.forEach(entry -> text.append(entry.text()).append('\n'));
         ByteBuffer bytes = StandardCharsets.US_ASCII.encode(text.toString());
         lineBytes = write(lines, lineBytes, bytes);
-        facts.forEach(manifest::add);
+        entries.forEach(manifest::add);
     }
 
     /**

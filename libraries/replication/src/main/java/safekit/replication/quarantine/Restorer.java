@@ -35,58 +35,59 @@ public final class Restorer {
     private final String id;
     private final Manifest manifest;
     private final Path to;
-    private final Consumer<String> tell;
+    private final Consumer<String> warnings;
 
     /**
      * Prepares to restore a quarantine, and writes nothing yet.
      *
      * @param to an empty directory
-     * @param tell a line for each file that is not restored whole
+     * @param warnings a line for each file that is not restored whole
      */
-    public Restorer(Quarantines all, String id, Path to, Consumer<String> tell) throws IOException {
+    public Restorer(Quarantines all, String id, Path to, Consumer<String> warnings)
+            throws IOException {
         this.all = all;
         this.id = id;
         this.manifest = all.read(id);
         this.to = to;
-        this.tell = tell;
+        this.warnings = warnings;
     }
 
     /** Writes all files, and returns how many there are. */
     public int restore() throws IOException {
         int files = 0;
-        for (ManifestLine.Kept one : manifest.kept().values()) {
-            if (one.kind() == ManifestLine.Kind.SPECIAL) {
-                tell.accept(
-                        Quarantines.path(manifest, one)
+        for (ManifestLine.Kept saved : manifest.kept().values()) {
+            if (saved.kind() == ManifestLine.Kind.SPECIAL) {
+                warnings.accept(
+                        Quarantines.path(manifest, saved)
                                 + ": devices, pipes and sockets are not restored");
             } else {
-                files += restore(one);
+                files += restore(saved);
             }
         }
-        for (ManifestLine.Kept one : manifest.kept().values()) {
-            if (one.kind() == ManifestLine.Kind.DIRECTORY) {
-                attributes(place(one), one);
+        for (ManifestLine.Kept saved : manifest.kept().values()) {
+            if (saved.kind() == ManifestLine.Kind.DIRECTORY) {
+                restoreAttributes(targetPath(saved), saved);
             }
         }
         return files;
     }
 
-    private int restore(ManifestLine.Kept one) throws IOException {
-        Path path = place(one);
-        if (one.kind() == ManifestLine.Kind.DIRECTORY) {
+    private int restore(ManifestLine.Kept saved) throws IOException {
+        Path path = targetPath(saved);
+        if (saved.kind() == ManifestLine.Kind.DIRECTORY) {
             Files.createDirectories(path);
             return 0;
         }
         Files.createDirectories(path.getParent());
-        Path free = free(path, one.number());
-        if (one.kind() == ManifestLine.Kind.SYMLINK) {
-            Files.createSymbolicLink(free, PathBytes.toPath(one.target().toArray()));
+        Path free = unusedPath(path, saved.number());
+        if (saved.kind() == ManifestLine.Kind.SYMLINK) {
+            Files.createSymbolicLink(free, PathBytes.toPath(saved.target().toArray()));
             return 1;
         }
-        content(free, one);
-        attributes(free, one);
-        if (!manifest.whole(one.number())) {
-            tell.accept(Quarantines.path(manifest, one) + ": " + parts(one));
+        restoreContent(free, saved);
+        restoreAttributes(free, saved);
+        if (!manifest.whole(saved.number())) {
+            warnings.accept(Quarantines.path(manifest, saved) + ": " + describeRanges(saved));
         }
         return 1;
     }
@@ -95,7 +96,7 @@ public final class Restorer {
      * A path that is still free. Two files may have had the same name one after the other, and must
      * not overwrite each other.
      */
-    private static Path free(Path path, int number) {
+    private static Path unusedPath(Path path, int number) {
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS)
                 ? withSuffix(path, "." + number)
                 : path;
@@ -108,14 +109,14 @@ public final class Restorer {
         return PathBytes.toPath(bytes.toByteArray());
     }
 
-    private Path place(ManifestLine.Kept one) {
-        Bytes root = manifest.roots().get(one.directory());
+    private Path targetPath(ManifestLine.Kept saved) {
+        Bytes root = manifest.roots().get(saved.directory());
         Path above =
                 root == null
-                        ? Path.of("directory" + one.directory())
+                        ? Path.of("directory" + saved.directory())
                         : PathBytes.toPath(root.toArray());
         Path place = to;
-        for (Path part : List.of(above, PathBytes.toPath(one.path().toArray()))) {
+        for (Path part : List.of(above, PathBytes.toPath(saved.path().toArray()))) {
             for (Path name : part) {
                 place = place.resolve(name);
             }
@@ -123,16 +124,16 @@ public final class Restorer {
         return place;
     }
 
-    private void content(Path file, ManifestLine.Kept one) throws IOException {
+    private void restoreContent(Path file, ManifestLine.Kept saved) throws IOException {
         try (FileChannel from = FileChannel.open(all.content(id));
                 FileChannel into =
                         FileChannel.open(
                                 file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            for (ManifestLine.Zone zone : manifest.zones(one.number())) {
+            for (ManifestLine.Zone zone : manifest.zones(saved.number())) {
                 copy(from, zone, into);
             }
-            if (into.size() < one.size()) {
-                into.write(ByteBuffer.allocate(1), one.size() - 1);
+            if (into.size() < saved.size()) {
+                into.write(ByteBuffer.allocate(1), saved.size() - 1);
             }
             into.force(true);
         } catch (FileAlreadyExistsException taken) {
@@ -157,8 +158,8 @@ public final class Restorer {
         }
     }
 
-    private void extended(Path path, ManifestLine.Kept one) throws IOException {
-        List<ManifestLine.Extended> all = manifest.extended(one.number());
+    private void restoreExtended(Path path, ManifestLine.Kept saved) throws IOException {
+        List<ManifestLine.Extended> all = manifest.extended(saved.number());
         if (all.isEmpty()) {
             return;
         }
@@ -177,7 +178,7 @@ public final class Restorer {
                         LowerFile.setExtended(
                                 descriptor, each.name().toArray(), each.value().toArray(), 0);
                 if (result < 0) {
-                    tell.accept(
+                    warnings.accept(
                             new CallFailed(path + " is without its " + shown, -result)
                                     .getMessage());
                 }
@@ -187,24 +188,25 @@ public final class Restorer {
         }
     }
 
-    private String parts(ManifestLine.Kept one) {
-        var text = new StringBuilder("only these bytes of " + one.size() + " are kept:");
-        for (ManifestLine.Zone zone : manifest.zones(one.number())) {
+    private String describeRanges(ManifestLine.Kept saved) {
+        var text = new StringBuilder("only these bytes of " + saved.size() + " are kept:");
+        for (ManifestLine.Zone zone : manifest.zones(saved.number())) {
             text.append(" %d-%d".formatted(zone.offset(), zone.offset() + zone.length() - 1));
         }
         return text.toString();
     }
 
-    private void attributes(Path path, ManifestLine.Kept one) throws IOException {
-        var before = Map.of("unix:uid", one.uid(), "unix:gid", one.gid());
+    private void restoreAttributes(Path path, ManifestLine.Kept saved) throws IOException {
+        var before = Map.of("unix:uid", saved.uid(), "unix:gid", saved.gid());
         for (Map.Entry<String, Integer> each : before.entrySet()) {
             Files.setAttribute(path, each.getKey(), each.getValue());
         }
-        extended(path, one);
-        Files.setAttribute(path, "unix:mode", one.mode()); // Setting an ACL has changed the mode.
+        restoreExtended(path, saved);
+        Files.setAttribute(path, "unix:mode", saved.mode()); // Setting an ACL has changed the mode.
         Files.setLastModifiedTime(
                 path,
                 FileTime.from(
-                        Instant.ofEpochSecond(one.modified().seconds(), one.modified().nanos())));
+                        Instant.ofEpochSecond(
+                                saved.modified().seconds(), saved.modified().nanos())));
     }
 }

@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
  * catch up in a burst. Used by the copying thread.
  */
 final class BandwidthLimit {
-    private static final long HELD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final int SMALLEST = 64 << 10;
+    private static final long MAX_BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int MIN_CHUNK_BYTES = 64 << 10;
 
     private final long bytesPerSecond;
     private final LongSupplier clock;
@@ -35,15 +35,16 @@ final class BandwidthLimit {
             return 0;
         }
         long now = clock.getAsLong();
-        freeAt = Math.max(freeAt, now - HELD_NANOS);
+        freeAt = Math.max(freeAt, now - MAX_BURST_NANOS);
         long wait = Math.max(0, freeAt - now);
         freeAt += bytes * TimeUnit.SECONDS.toNanos(1) / bytesPerSecond;
         return wait;
     }
 
-    /** How many bytes to send at once: about a quarter of a second's worth, up to {@code most}. */
-    long piece(long most) {
-        long quarter = Math.max(SMALLEST, bytesPerSecond / 4 / SMALLEST * SMALLEST);
-        return bytesPerSecond == 0 ? most : Math.min(quarter, most);
+    /** How many bytes to send at once: about a quarter of a second's worth, up to {@code limit}. */
+    long chunkSize(long limit) {
+        long quarter =
+                Math.max(MIN_CHUNK_BYTES, bytesPerSecond / 4 / MIN_CHUNK_BYTES * MIN_CHUNK_BYTES);
+        return bytesPerSecond == 0 ? limit : Math.min(quarter, limit);
     }
 }

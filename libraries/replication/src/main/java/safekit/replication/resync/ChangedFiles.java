@@ -28,10 +28,10 @@ final class ChangedFiles {
      */
     record Sum(boolean everything, long files, long bytes) {}
 
-    private static final int NAMES = 16_384;
+    private static final int NAMES_PER_PAGE = 16_384;
 
     /** The thread pauses after this many names, because the count is not urgent. */
-    private static final int TURN = 1000;
+    private static final int NAMES_PER_PAUSE = 1000;
 
     private static final long PAUSE_NANOS = 1_000_000;
 
@@ -53,7 +53,7 @@ final class ChangedFiles {
 
     private long files;
     private long bytes;
-    private long looked;
+    private long examined;
 
     /**
      * Prepares to count in this tree.
@@ -83,7 +83,7 @@ final class ChangedFiles {
             count(entry.parent(), entry.name());
         }
         walk();
-        parts(changed);
+        countChangedRanges(changed);
         return new Sum(false, files, bytes);
     }
 
@@ -94,7 +94,7 @@ final class ChangedFiles {
             FileId directory = next.get();
             Name from = null;
             do {
-                TreeAccess.Names names = tree.listIfExists(directory, from, NAMES);
+                TreeAccess.Names names = tree.listIfExists(directory, from, NAMES_PER_PAGE);
                 for (Name name : names.names()) {
                     count(directory, name);
                 }
@@ -119,14 +119,14 @@ final class ChangedFiles {
                 bytes += node.size();
             }
         }
-        looked++;
-        if (looked % TURN == 0) {
+        examined++;
+        if (examined % NAMES_PER_PAUSE == 0) {
             LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 
     /** Counts the changed parts of files that were there before. */
-    private void parts(Extents changed) throws IOException {
+    private void countChangedRanges(Extents changed) throws IOException {
         Map<FileId, Long> sizes = new HashMap<>();
         for (Extent extent : changed.data()) {
             long size = size(sizes, extent.file());

@@ -15,7 +15,7 @@ import safekit.core.replication.Operation;
 import safekit.core.replication.ResyncPlan;
 import safekit.replication.log.LoggedFiles;
 import safekit.replication.primary.ChangeLocks;
-import safekit.replication.primary.CopyCount;
+import safekit.replication.primary.ResyncCounters;
 import safekit.replication.primary.Sender;
 import safekit.replication.settings.CopySettings;
 import safekit.replication.stream.Encoding;
@@ -23,23 +23,23 @@ import safekit.replication.tree.TreeAccess;
 
 /**
  * Makes the secondary's files equal to the primary's while the application keeps running. One
- * thread walks the directories, and {@link Readers} send the files. Each file that is introduced
+ * thread walks the directories, and {@link ReaderPool} send the files. Each file that is introduced
  * during the resync is examined once. Memory does not grow with the number of files, except for a
  * few bytes for each directory that is still to be listed.
  */
 final class Copier implements AutoCloseable {
     /** This many names of one directory are in memory at a time. */
-    private static final int NAMES = 16_384;
+    private static final int NAMES_PER_PAGE = 16_384;
 
     /**
      * The most parts of directory listings whose files may wait to be sent; then listing pauses.
      */
-    private static final int PARTS = 8;
+    private static final int MAX_PENDING_PARTS = 8;
 
     /** The batch size for files that the application's changes have introduced. */
-    private static final int TOGETHER = 250;
+    private static final int BATCH_FILES = 250;
 
-    private static final int WORKS = 16;
+    private static final int MAX_QUEUED_WORK = 16;
 
     /**
      * The resync stops yielding when the application has given it this many files to examine.
@@ -50,21 +50,21 @@ final class Copier implements AutoCloseable {
 
     private final Sender sender;
     private final TreeAccess tree;
-    private final Pieces pieces;
-    private final Readers readers;
-    private final OpenQuestions questions;
+    private final StepRunner steps;
+    private final ReaderPool readers;
+    private final PendingRequests requests;
     private final FileCopy files;
     private final SmallFiles small;
     private final Thread walker = Thread.currentThread();
     private int addedByApplication;
-    private final FileQueue unseen = new FileQueue();
+    private final FileQueue introduced = new FileQueue();
     private final FileQueue directories = new FileQueue();
 
     /**
      * Files that were already examined because their name was doubtful. The plan may list them
      * again.
      */
-    private final FileSet gone = new FileSet();
+    private final FileSet examined = new FileSet();
 
     /**
      * Prepares a resync that the calling thread runs. It yields to the application unless {@code
@@ -76,26 +76,24 @@ final class Copier implements AutoCloseable {
     Copier(
             Sender sender,
             TreeAccess tree,
-            Pieces pieces,
+            StepRunner steps,
             CopySettings settings,
             BandwidthLimit limit,
             long trustedUntil) {
         this.sender = sender;
         this.tree = tree;
-        this.pieces = pieces;
-        readers = new Readers(sender, pieces, settings.readers(), settings.bytesPerSecond() == 0);
-        questions = new OpenQuestions(settings.timeoutNanos());
-        files = new FileCopy(sender, tree, pieces, readers, questions, settings, limit);
-        small =
-                new SmallFiles(
-                        sender, tree, pieces, readers, questions, files, limit, trustedUntil);
+        this.steps = steps;
+        readers = new ReaderPool(sender, steps, settings.readers(), settings.bytesPerSecond() == 0);
+        requests = new PendingRequests(settings.timeoutNanos());
+        files = new FileCopy(sender, tree, steps, readers, requests, settings, limit);
+        small = new SmallFiles(sender, tree, steps, readers, requests, files, limit, trustedUntil);
     }
 
     /**
      * Queues a file that was just introduced to the secondary. The caller holds the sender's lock.
      */
-    void unseen(FileId file) {
-        unseen.add(file);
+    void fileIntroduced(FileId file) {
+        introduced.add(file);
         if (!Thread.currentThread().equals(walker) && ++addedByApplication >= MAX_ADDED) {
             readers.stopYielding();
         }
@@ -107,7 +105,7 @@ final class Copier implements AutoCloseable {
      * lock.
      */
     void answered(Signal.Differences answer) {
-        questions.answered(answer);
+        requests.answered(answer);
         readers.wake();
     }
 
@@ -117,19 +115,19 @@ final class Copier implements AutoCloseable {
     }
 
     /** What this resync has sent and compared so far. */
-    CopyCount count() {
+    ResyncCounters count() {
         return files.count();
     }
 
     /** Copies everything that differs in one replicated directory. */
-    void everything(int directory) throws IOException, Cancelled {
+    void copyEverything(int directory) throws IOException, Cancelled {
         directories.add(FileId.root(directory));
         drain();
     }
 
     /** Copies what the logs list: first names, then data, then attributes. */
-    void listed(ResyncPlan plan, Refinement refinement) throws IOException, Cancelled {
-        new MovedFiles(sender, tree, pieces, readers, questions).move(plan.moved());
+    void copyPlanned(ResyncPlan plan, ZoneSelector selector) throws IOException, Cancelled {
+        new MovedFiles(sender, tree, steps, readers, requests).move(plan.moved());
         boolean names = true;
         for (ResyncPlan.Work work : plan.work()) {
             if (names && !(work instanceof ResyncPlan.OneName)) {
@@ -139,18 +137,18 @@ final class Copier implements AutoCloseable {
             readers.yieldToApplication();
             switch (work) {
                 case ResyncPlan.Everything e -> throw new IOException("not a plan of pieces");
-                case ResyncPlan.OneName(var entry) -> name(entry);
+                case ResyncPlan.OneName(var entry) -> copyName(entry);
                 case ResyncPlan.Data data ->
-                        data(
+                        copyData(
                                 plan,
                                 data.file(),
-                                one -> ZoneWork.extents(files, one, data, refinement));
+                                one -> ZoneWork.extents(files, one, data, selector));
                 case ResyncPlan.Tail(var file, long first) ->
-                        data(
+                        copyData(
                                 plan,
                                 file,
                                 one -> ZoneWork.from(files, one, first * sender.extentSize()));
-                case ResyncPlan.AttributesOf(var file) -> attributes(plan, file);
+                case ResyncPlan.AttributesOf(var file) -> copyAttributes(plan, file);
             }
         }
         drain();
@@ -164,8 +162,8 @@ final class Copier implements AutoCloseable {
             sender.lock.lock();
             try {
                 readers.check();
-                if (unseen.isEmpty()) {
-                    sender.known.strict();
+                if (introduced.isEmpty()) {
+                    sender.known.endResync();
                     sender.sendTimes();
                     done = true;
                 }
@@ -177,14 +175,14 @@ final class Copier implements AutoCloseable {
 
     private void drain() throws IOException, Cancelled {
         while (true) {
-            sort();
+            examineIntroduced();
             Optional<FileId> next = directories.takeLast();
             if (next.isPresent()) {
                 readers.yieldToApplication();
                 list(next.get());
             } else {
-                readers.await(() -> !unseen.isEmpty() || idle());
-                if (sender.getWithLock(unseen::isEmpty)) {
+                readers.await(() -> !introduced.isEmpty() || idle());
+                if (sender.getWithLock(introduced::isEmpty)) {
                     return;
                 }
             }
@@ -192,65 +190,65 @@ final class Copier implements AutoCloseable {
     }
 
     private boolean idle() throws IOException {
-        questions.inTime();
-        return readers.idle() && questions.none() && small.parts() == 0;
+        requests.checkTimeout();
+        return readers.idle() && requests.isEmpty() && small.parts() == 0;
     }
 
     /**
      * Examines the files that the application's changes have introduced, which the secondary may or
      * may not have.
      */
-    private void sort() throws IOException, Cancelled {
-        for (List<FileId> some = someUnseen(); !some.isEmpty(); some = someUnseen()) {
+    private void examineIntroduced() throws IOException, Cancelled {
+        for (List<FileId> batch = takeIntroduced(); !batch.isEmpty(); batch = takeIntroduced()) {
             var nodes = new ArrayList<TreeAccess.Node>();
-            for (FileId id : some) {
+            for (FileId id : batch) {
                 Optional<TreeAccess.Node> node = tree.find(id);
                 if (node.isPresent() && node.get().directory()) {
                     directories.add(id);
                 } else if (node.isPresent()) {
                     nodes.add(node.get());
                 }
-                gone.add(id);
+                examined.add(id);
             }
-            room();
-            sender.withLock(() -> small.bring(nodes));
+            awaitCapacity();
+            sender.withLock(() -> small.enqueue(nodes));
         }
     }
 
-    private List<FileId> someUnseen() {
+    private List<FileId> takeIntroduced() {
         sender.lock.lock();
         try {
-            var some = new ArrayList<FileId>();
-            while (some.size() < TOGETHER && !unseen.isEmpty()) {
-                unseen.takeFirst().ifPresent(some::add);
+            var batch = new ArrayList<FileId>();
+            while (batch.size() < BATCH_FILES && !introduced.isEmpty()) {
+                introduced.takeFirst().ifPresent(batch::add);
             }
-            return some;
+            return batch;
         } finally {
             sender.lock.unlock();
         }
     }
 
-    private void room() throws IOException, Cancelled {
-        readers.await(this::partsLeft);
+    private void awaitCapacity() throws IOException, Cancelled {
+        readers.await(this::hasCapacity);
     }
 
-    private boolean partsLeft() throws IOException {
-        questions.inTime();
-        return small.parts() < PARTS;
+    private boolean hasCapacity() throws IOException {
+        requests.checkTimeout();
+        return small.parts() < MAX_PENDING_PARTS;
     }
 
     private void list(FileId directory) throws IOException, Cancelled {
-        var listing = new DirectoryListing(sender, tree, pieces, directory, NAMES);
+        var listing = new DirectoryListing(sender, tree, steps, directory, NAMES_PER_PAGE);
         var parts = new Listings(directory);
-        sender.withLock(() -> sender.known.lists(listing::named));
+        sender.withLock(() -> sender.known.setNameListener(listing::nameCreated));
         try {
             boolean more = true;
             while (more) {
-                room();
+                awaitCapacity();
                 more = listing.next(parts);
             }
         } finally {
-            sender.withLock(() -> sender.known.lists(_ -> {}));
+            sender.withLock(() -> sender.known.setNameListener(_ -> {}));
         }
         files.attributesOfDirectory(directory);
     }
@@ -276,12 +274,13 @@ final class Copier implements AutoCloseable {
                 entries.add(Encoding.listed(new Entry(directory, names.get(i)), nodes.get(i)));
             }
             long sequence =
-                    sender.internal(new Operation.Listing(directory, part++, to == null, entries));
+                    sender.sendInternal(
+                            new Operation.Listing(directory, part++, to == null, entries));
             var wanted = new ArrayList<TreeAccess.Node>();
             var positions = new ArrayList<Integer>();
             for (int i = 0; i < nodes.size(); i++) {
                 TreeAccess.Node node = nodes.get(i);
-                boolean unknown = sender.known.ensured(new Entry(directory, names.get(i)), node);
+                boolean unknown = sender.known.listed(new Entry(directory, names.get(i)), node);
                 if (unknown && node.directory()) {
                     directories.add(node.id());
                 } else if (unknown && !node.symlink()) {
@@ -290,26 +289,26 @@ final class Copier implements AutoCloseable {
                 }
             }
             if (!wanted.isEmpty()) {
-                small.bringWhenAnswered(sequence, wanted, positions);
+                small.enqueueWhenAnswered(sequence, wanted, positions);
             }
         }
     }
 
-    private void name(Entry entry) throws IOException, Cancelled {
-        pieces.still(
+    private void copyName(Entry entry) throws IOException, Cancelled {
+        steps.runWithHold(
                 ChangeLocks.Hold.names(),
                 () -> {
                     boolean here = sender.known.introduce(entry.parent());
                     if (!here || !tree.stat(entry.parent()).directory()) {
                         return; // The plan also has the parent's name, or that of the file it
-                                // replaced.
+                        // replaced.
                     }
                     Optional<TreeAccess.Node> node = tree.lookup(entry.parent(), entry.name());
                     if (node.isPresent()) {
                         sender.known.ensure(entry, node.get());
                     } else {
                         var at = tree.stat(entry.parent()).attributes().modified();
-                        sender.internal(new Operation.Unlink(entry.parent(), entry.name(), at));
+                        sender.sendInternal(new Operation.Unlink(entry.parent(), entry.name(), at));
                     }
                 });
     }
@@ -318,18 +317,18 @@ final class Copier implements AutoCloseable {
      * Copies the data of a file in the plan. The file is introduced first, while no name can
      * change. If it were skipped because its name is just changing, its data would never be copied.
      */
-    private void data(ResyncPlan plan, FileId id, FileCopy.Zones zones)
+    private void copyData(ResyncPlan plan, FileId id, FileCopy.Zones zones)
             throws IOException, Cancelled {
-        if (gone.contains(id)) {
+        if (examined.contains(id)) {
             return;
         }
         introduce(plan, id);
-        readers.await(() -> readers.waiting() < WORKS);
-        files.begin(new CopyWork.File(id, false, () -> {}), zones);
+        readers.await(() -> readers.waiting() < MAX_QUEUED_WORK);
+        files.begin(new ResyncWork.File(id, false, () -> {}), zones);
     }
 
-    private void attributes(ResyncPlan plan, FileId id) throws IOException, Cancelled {
-        if (gone.contains(id)) {
+    private void copyAttributes(ResyncPlan plan, FileId id) throws IOException, Cancelled {
+        if (examined.contains(id)) {
             return;
         }
         introduce(plan, id);
@@ -337,8 +336,8 @@ final class Copier implements AutoCloseable {
     }
 
     private void introduce(ResyncPlan plan, FileId id) throws IOException, Cancelled {
-        LoggedFiles.place(tree, id, plan.way(id));
-        pieces.still(
+        LoggedFiles.preloadPath(tree, id, plan.loggedPath(id));
+        steps.runWithHold(
                 ChangeLocks.Hold.names(),
                 () -> {
                     boolean _ = sender.known.introduce(id);

@@ -17,11 +17,11 @@ import safekit.replication.tree.TreeAccess;
 /**
  * Sends the names of a directory to the secondary in sorted batches, so that a large directory
  * delays neither the application nor the heartbeats, and need not fit into memory. Names may change
- * meanwhile: {@link #named} adds new ones, and removed ones are skipped. Used by one thread; the
- * fields are guarded by the sender's lock.
+ * meanwhile: {@link #nameCreated} adds new ones, and removed ones are skipped. Used by one thread;
+ * the fields are guarded by the sender's lock.
  */
 public final class DirectoryListing {
-    private static final int PART = 250;
+    private static final int NAMES_PER_PART = 250;
 
     /** Sends the names of a part. */
     public interface Parts {
@@ -43,9 +43,9 @@ public final class DirectoryListing {
 
     private final Sender sender;
     private final TreeAccess tree;
-    private final Pieces pieces;
+    private final StepRunner steps;
     private final FileId directory;
-    private final int most;
+    private final int limit;
 
     /** Names that are still to be sent. Up to {@link #bound} none is missing. */
     private final TreeSet<Name> names = new TreeSet<>();
@@ -59,40 +59,40 @@ public final class DirectoryListing {
     /** The last name that was sent. The secondary has compared its own names up to this one. */
     private @Nullable Name last;
 
-    private boolean over;
+    private boolean finished;
 
     /**
-     * @param most roughly how many names are kept in memory
+     * @param limit roughly how many names are kept in memory
      */
     public DirectoryListing(
-            Sender sender, TreeAccess tree, Pieces pieces, FileId directory, int most) {
+            Sender sender, TreeAccess tree, StepRunner steps, FileId directory, int limit) {
         this.sender = sender;
         this.tree = tree;
-        this.pieces = pieces;
+        this.steps = steps;
         this.directory = directory;
-        this.most = most;
+        this.limit = limit;
     }
 
     /**
      * Called when a name was made. The operation for it is already in the stream. The caller holds
      * the lock.
      */
-    public void named(Entry entry) {
+    public void nameCreated(Entry entry) {
         Name name = entry.name();
         Name end = bound;
         boolean ahead = last == null || name.compareTo(last) > 0;
         boolean within = filling || (filled && (end == null || name.compareTo(end) <= 0));
         if (entry.parent().equals(directory) && ahead && within) {
             names.add(name);
-            if (names.size() > 2 * most) {
+            if (names.size() > 2 * limit) {
                 names.pollLast();
-                cut(names.last());
+                lowerBoundTo(names.last());
             }
         }
     }
 
     /** Records that names after this one may be missing. */
-    private void cut(Name at) {
+    private void lowerBoundTo(Name at) {
         Name end = bound;
         bound = end == null || at.compareTo(end) < 0 ? at : end;
     }
@@ -101,12 +101,12 @@ public final class DirectoryListing {
     public boolean next(Parts parts) throws IOException, Cancelled {
         fill();
         var taken = new ArrayList<Name>();
-        pieces.held(
+        steps.readAndSend(
                 List.of(ChangeLocks.Hold.names()),
                 () -> take(taken),
                 () -> lookUp(taken),
                 nodes -> send(taken, nodes, parts));
-        return !over;
+        return !finished;
     }
 
     /**
@@ -126,14 +126,14 @@ public final class DirectoryListing {
         } finally {
             sender.lock.unlock();
         }
-        TreeAccess.Names read = tree.listIfExists(directory, from, most);
+        TreeAccess.Names read = tree.listIfExists(directory, from, limit);
         sender.lock.lock();
         try {
             filling = false;
             filled = true;
             names.addAll(read.names());
             if (read.end() != null) {
-                cut(read.end());
+                lowerBoundTo(read.end());
             }
             Name end = bound;
             if (end != null) {
@@ -146,13 +146,13 @@ public final class DirectoryListing {
 
     private void take(List<Name> into) throws IOException {
         if (!sender.known.introduce(directory)) {
-            over = true;
+            finished = true;
             return;
         }
-        while (into.size() < PART && !names.isEmpty()) {
+        while (into.size() < NAMES_PER_PART && !names.isEmpty()) {
             into.add(names.removeFirst());
         }
-        over = names.isEmpty() && bound == null;
+        finished = names.isEmpty() && bound == null;
     }
 
     private List<TreeAccess.Node> lookUp(List<Name> taken) throws IOException {
@@ -173,12 +173,12 @@ public final class DirectoryListing {
             throws IOException {
         Name before = last;
         last = taken.isEmpty() ? before : taken.getLast();
-        boolean nothing = taken.isEmpty() && !over;
+        boolean nothing = taken.isEmpty() && !finished;
         // Wait for slots now, so that no answer can arrive before its request is registered.
         if (!nothing
-                && sender.awaitRoom(1 + KnownFiles.FOR_LISTED * taken.size())
+                && sender.awaitSlots(1 + KnownFiles.OPERATIONS_PER_LISTED_NAME * taken.size())
                 && sender.known.has(directory)) {
-            parts.part(before, over ? null : last, taken, nodes);
+            parts.part(before, finished ? null : last, taken, nodes);
         }
     }
 }

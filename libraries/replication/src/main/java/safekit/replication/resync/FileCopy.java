@@ -13,10 +13,10 @@ import safekit.core.replication.Digests;
 import safekit.core.replication.FileId;
 import safekit.core.replication.Operation;
 import safekit.replication.primary.ChangeLocks;
-import safekit.replication.primary.CopyCount;
+import safekit.replication.primary.ResyncCounters;
 import safekit.replication.primary.Sender;
 import safekit.replication.settings.CopySettings;
-import safekit.replication.stream.Buffers;
+import safekit.replication.stream.BufferPool;
 import safekit.replication.stream.Encoding;
 import safekit.replication.tree.TreeAccess;
 import safekit.replication.tree.Xxh3;
@@ -31,17 +31,17 @@ final class FileCopy {
     /**
      * At most this much data is in one operation. With its header it fills a buffer of the stream.
      */
-    private static final int PIECE = Buffers.USUAL - 4096;
+    private static final int MAX_CHUNK_BYTES = BufferPool.DEFAULT_BYTES - 4096;
 
     private final Sender sender;
     private final TreeAccess tree;
-    private final Pieces pieces;
-    private final Readers readers;
-    private final OpenQuestions questions;
+    private final StepRunner steps;
+    private final ReaderPool readers;
+    private final PendingRequests requests;
     private final CopySettings settings;
     private final BandwidthLimit limit;
     private final BlockHash hash = new Xxh3();
-    private final CopyCount count = new CopyCount();
+    private final ResyncCounters count = new ResyncCounters();
 
     /**
      * The buffer of each reader. It is used again, because garbage of this size would make the heap
@@ -52,22 +52,22 @@ final class FileCopy {
     FileCopy(
             Sender sender,
             TreeAccess tree,
-            Pieces pieces,
-            Readers readers,
-            OpenQuestions questions,
+            StepRunner steps,
+            ReaderPool readers,
+            PendingRequests requests,
             CopySettings settings,
             BandwidthLimit limit) {
         this.sender = sender;
         this.tree = tree;
-        this.pieces = pieces;
+        this.steps = steps;
         this.readers = readers;
-        this.questions = questions;
+        this.requests = requests;
         this.settings = settings;
         this.limit = limit;
-        zones = ThreadLocal.withInitial(() -> Encoding.copyRoom(settings.zoneBytes()));
+        zones = ThreadLocal.withInitial(() -> Encoding.copyBuffer(settings.zoneBytes()));
     }
 
-    CopyCount count() {
+    ResyncCounters count() {
         return count;
     }
 
@@ -83,15 +83,15 @@ final class FileCopy {
 
     /** Chooses the zones of a file that are copied. */
     interface Zones {
-        CopyWork.Work of(CopyWork.File file);
+        ResyncWork.Work of(ResyncWork.File file);
     }
 
     /**
      * Gives the file on the secondary the right size, and begins with the zones. A file that is
      * gone is complete.
      */
-    void begin(CopyWork.File file, Zones zones) throws IOException, Cancelled {
-        pieces.held(
+    void begin(ResyncWork.File file, Zones zones) throws IOException, Cancelled {
+        steps.readAndSend(
                 List.of(ChangeLocks.Hold.whole(file.id)),
                 () -> tree.find(file.id),
                 node -> {
@@ -107,28 +107,28 @@ final class FileCopy {
      * Gives the file on the secondary the size of {@code node} and queues its zones, for a file
      * that cannot change now. The caller holds the lock.
      */
-    void begin(CopyWork.File file, TreeAccess.Node node, Zones zones) {
+    void begin(ResyncWork.File file, TreeAccess.Node node, Zones zones) {
         file.size = node.size();
-        sender.internal(
+        sender.sendInternal(
                 new Operation.Truncate(file.id, node.size(), node.attributes().modified(), false));
-        readers.first(zones.of(file));
+        readers.addUrgent(zones.of(file));
     }
 
     /** Called when the copy of all zones has begun. The caller holds the lock. */
-    void scanned(CopyWork.File file) {
+    void scanned(ResyncWork.File file) {
         file.scanned = true;
-        finished(file);
+        finishIfComplete(file);
     }
 
-    /** Called when a zone or a question of the file is complete. The caller holds the lock. */
-    void over(CopyWork.File file) {
+    /** Called when a zone or a request of the file is complete. The caller holds the lock. */
+    void zoneDone(ResyncWork.File file) {
         file.open--;
-        finished(file);
+        finishIfComplete(file);
     }
 
-    private void finished(CopyWork.File file) {
+    private void finishIfComplete(ResyncWork.File file) {
         if (file.scanned && file.open == 0) {
-            readers.first(
+            readers.addUrgent(
                     () -> {
                         attributes(file.id);
                         sender.withLock(() -> done(file));
@@ -137,8 +137,8 @@ final class FileCopy {
     }
 
     /** Called when the whole file is complete. The caller holds the lock. */
-    void done(CopyWork.File file) {
-        count.done();
+    void done(ResyncWork.File file) {
+        count.fileCompleted();
         file.done.run();
         readers.wake();
     }
@@ -146,22 +146,23 @@ final class FileCopy {
     // ---- a zone
 
     /** Copies a zone of a file. */
-    void zone(CopyWork.File file, long from, long to, Skip skip) throws IOException, Cancelled {
+    void copyZone(ResyncWork.File file, long from, long to, Skip skip)
+            throws IOException, Cancelled {
         long at = from;
         while (at < to) {
             Segment data = segment(file.id, at);
             long end = Math.min(data.to, to);
             if (data.from > at) {
-                at = hole(file, at, skip);
+                at = sendHole(file, at, skip);
             } else if (file.fresh) {
                 copy(file, at, end - at);
                 at = end;
             } else {
-                ask(file, at, end - at, BlockCompare.COARSE);
+                compare(file, at, end - at, BlockCompare.COARSE);
                 at = end;
             }
         }
-        sender.withLock(() -> over(file));
+        sender.withLock(() -> zoneDone(file));
     }
 
     /** Says where the next zone may begin. The lock is held. */
@@ -184,18 +185,19 @@ final class FileCopy {
     }
 
     /** Makes a hole on the secondary, from here to where data begins. */
-    private long hole(CopyWork.File file, long from, Skip skip) throws IOException, Cancelled {
+    private long sendHole(ResyncWork.File file, long from, Skip skip)
+            throws IOException, Cancelled {
         var end = new long[1];
-        pieces.held(
+        steps.readAndSend(
                 List.of(new ChangeLocks.Hold(file.id, from, Long.MAX_VALUE)),
                 () -> Math.min(segment(file.id, from).from, file.size),
                 to -> {
                     end[0] = to;
                     if (to > from && sender.known.has(file.id)) {
                         if (!file.fresh) {
-                            sender.internal(new Operation.Hole(file.id, from, to - from));
+                            sender.sendInternal(new Operation.Hole(file.id, from, to - from));
                         }
-                        count.passed(to - from);
+                        count.bytesCompleted(to - from);
                         skip.to(to);
                     }
                 });
@@ -203,36 +205,36 @@ final class FileCopy {
     }
 
     /** Sends the hashes of a zone, so that the secondary says which blocks differ. */
-    private void ask(CopyWork.File file, long offset, long length, int blockSize)
+    private void compare(ResyncWork.File file, long offset, long length, int blockSize)
             throws IOException, Cancelled {
-        readers.await(questions::room);
+        readers.await(requests::hasCapacity);
         boolean first = blockSize == BlockCompare.COARSE;
-        pieces.held(
+        steps.readAndSend(
                 List.of(new ChangeLocks.Hold(file.id, offset, offset + length)),
-                () -> digested(file.id, offset, length, blockSize),
+                () -> hashRange(file.id, offset, length, blockSize),
                 zone -> {
                     if (zone.length() > 0 && sender.known.has(file.id)) {
                         long number =
-                                sender.internal(
+                                sender.sendInternal(
                                         new Operation.Compare(
                                                 file.id,
                                                 offset + zone.length(),
                                                 offset,
                                                 blockSize,
                                                 zone.digests()));
-                        var question = new CopyWork.Question(file, offset, length, blockSize);
+                        var request = new ResyncWork.Comparison(file, offset, length, blockSize);
                         file.open++;
-                        questions.ask(number, answer -> answered(question, answer));
+                        requests.register(number, answer -> answered(request, answer));
                         count.compared(first ? zone.length() : 0);
                     } else {
-                        count.passed(length);
+                        count.bytesCompleted(length);
                     }
                 });
     }
 
     private record Digested(int length, Digests digests) {}
 
-    private Digested digested(FileId file, long offset, long length, int blockSize)
+    private Digested hashRange(FileId file, long offset, long length, int blockSize)
             throws IOException {
         ByteBuffer zone = zones.get().clear().limit((int) length);
         read(file, offset, zone);
@@ -249,16 +251,16 @@ final class FileCopy {
     }
 
     /** Called when the secondary has compared a zone. The caller holds the lock. */
-    private void answered(CopyWork.Question question, Signal.Differences answer) {
+    private void answered(ResyncWork.Comparison request, Signal.Differences answer) {
         BitSet differing = BitSet.valueOf(answer.differing().toArray());
-        if (question.blockSize() == BlockCompare.FINE) {
-            question.file().unlike = differing.cardinality() == answer.blocks();
+        if (request.blockSize() == BlockCompare.FINE) {
+            request.file().allBlocksDiffered = differing.cardinality() == answer.blocks();
         }
         if (differing.isEmpty()) {
-            count.passed(question.length());
-            over(question.file());
+            count.bytesCompleted(request.length());
+            zoneDone(request.file());
         } else {
-            readers.first(() -> differs(question, differing, answer.blocks()));
+            readers.addUrgent(() -> copyDiffering(request, differing, answer.blocks()));
         }
     }
 
@@ -266,57 +268,60 @@ final class FileCopy {
      * Copies the blocks that differ. Large ones are first compared in smaller blocks, of which
      * often only a few differ.
      */
-    void differs(CopyWork.Question question, BitSet differing, int blocks)
+    void copyDiffering(ResyncWork.Comparison request, BitSet differing, int blocks)
             throws IOException, Cancelled {
         boolean all = differing.cardinality() == blocks;
-        boolean coarse = question.blockSize() == BlockCompare.COARSE;
-        boolean closer = coarse && !(all && (question.file().unlike || blocks == 1));
+        boolean coarse = request.blockSize() == BlockCompare.COARSE;
+        boolean refine = coarse && !(all && (request.file().allBlocksDiffered || blocks == 1));
         long different = 0;
         for (int block = differing.nextSetBit(0); block >= 0; ) {
             int run = BlockCompare.run(differing, block);
-            long from = question.offset() + (long) block * question.blockSize();
+            long from = request.offset() + (long) block * request.blockSize();
             long length =
                     Math.min(
-                            (long) run * question.blockSize(),
-                            question.offset() + question.length() - from);
-            if (closer) {
-                ask(question.file(), from, length, BlockCompare.FINE);
+                            (long) run * request.blockSize(),
+                            request.offset() + request.length() - from);
+            if (refine) {
+                compare(request.file(), from, length, BlockCompare.FINE);
             } else {
-                copy(question.file(), from, length);
+                copy(request.file(), from, length);
             }
             different += length;
             block = differing.nextSetBit(block + run);
         }
-        long equal = question.length() - different;
+        long equal = request.length() - different;
         sender.withLock(
                 () -> {
-                    count.passed(equal);
-                    over(question.file());
+                    count.bytesCompleted(equal);
+                    zoneDone(request.file());
                 });
     }
 
     /** Sends data that is known to differ. */
-    void exactly(CopyWork.File file, long from, long length) throws IOException, Cancelled {
+    void copyWithoutComparing(ResyncWork.File file, long from, long length)
+            throws IOException, Cancelled {
         copy(file, from, length);
-        sender.withLock(() -> over(file));
+        sender.withLock(() -> zoneDone(file));
     }
 
-    private void copy(CopyWork.File file, long offset, long length) throws IOException, Cancelled {
-        long most = limit.piece(Math.min(PIECE, zoneBytes()));
+    private void copy(ResyncWork.File file, long offset, long length)
+            throws IOException, Cancelled {
+        long most = limit.chunkSize(Math.min(MAX_CHUNK_BYTES, zoneBytes()));
         for (long done = 0; done < length; ) {
-            long part = Math.min(Math.min(most, pieces.maxBytes()), length - done);
-            pieces.pause(limit.reserve(part));
-            piece(file, offset + done, (int) part);
+            long part = Math.min(Math.min(most, steps.maxBytes()), length - done);
+            steps.pause(limit.reserve(part));
+            copyChunk(file, offset + done, (int) part);
             done += part;
         }
     }
 
-    private void piece(CopyWork.File file, long offset, int length) throws IOException, Cancelled {
-        pieces.copying(
+    private void copyChunk(ResyncWork.File file, long offset, int length)
+            throws IOException, Cancelled {
+        steps.copyData(
                 length,
                 List.of(new ChangeLocks.Hold(file.id, offset, offset + length)),
                 () -> {
-                    ByteBuffer out = Encoding.copyRoom(zones.get(), length);
+                    ByteBuffer out = Encoding.copyBuffer(zones.get(), length);
                     read(file.id, offset, out);
                     return out;
                 },
@@ -327,16 +332,16 @@ final class FileCopy {
                         sent(file, got);
                         commit(file, got);
                     }
-                    count.passed(length);
+                    count.bytesCompleted(length);
                 });
     }
 
     /** Counts data that was sent. The caller holds the lock. */
-    void sent(CopyWork.File file, int length) {
+    void sent(ResyncWork.File file, int length) {
         count.sent(length);
         if (!file.copied) {
             file.copied = true;
-            count.file();
+            count.fileStarted();
         }
     }
 
@@ -344,12 +349,12 @@ final class FileCopy {
      * Asks the secondary to sync the file, as often as {@code reicommit} says. Nobody waits for the
      * answer.
      */
-    private void commit(CopyWork.File file, int length) {
+    private void commit(ResyncWork.File file, int length) {
         file.unsynced += length;
         long most = (long) settings.commitPackets() * zoneBytes();
         if (most > 0 && file.unsynced >= most) {
             file.unsynced = 0;
-            sender.internal(new Operation.Sync(file.id, true));
+            sender.sendInternal(new Operation.Sync(file.id, true));
         }
     }
 
@@ -368,7 +373,7 @@ final class FileCopy {
     }
 
     private void attributes(FileId id, List<ChangeLocks.Hold> holds) throws IOException, Cancelled {
-        pieces.held(
+        steps.readAndSend(
                 holds,
                 () -> attributesOf(id),
                 found -> {
@@ -391,8 +396,8 @@ final class FileCopy {
      */
     void attributes(TreeAccess.Node node, List<Operation.ExtendedAttribute> extended) {
         // Before the mode, which setting an ACL changes.
-        sender.internal(new Operation.Extended(node.id(), extended));
-        sender.internal(
+        sender.sendInternal(new Operation.Extended(node.id(), extended));
+        sender.sendInternal(
                 new Operation.SetAttributes(
                         node.id(), Operation.Mask.EQUAL, node.attributes(), node.accessed()));
     }

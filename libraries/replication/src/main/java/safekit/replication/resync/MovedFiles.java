@@ -19,29 +19,33 @@ import safekit.replication.tree.TreeAccess;
  * because it may know the new name already. Used by the thread that copies.
  */
 record MovedFiles(
-        Sender sender, TreeAccess tree, Pieces pieces, Readers readers, OpenQuestions questions) {
+        Sender sender,
+        TreeAccess tree,
+        StepRunner steps,
+        ReaderPool readers,
+        PendingRequests requests) {
     /** Copying a smaller file takes no longer than renaming it. */
-    private static final long WORTH = 1 << 20;
+    private static final long MIN_BYTES = 1 << 20;
 
     /**
      * The most moved files to ask the secondary about, because it lists a whole directory for each.
      */
-    private static final int MOST = 256;
+    private static final int MAX_FILES = 256;
 
     /** Renames what can be renamed, in this order. */
     void move(List<ResyncPlan.Moved> all) throws IOException, Cancelled {
-        var there = new ArrayList<ResyncPlan.Moved>();
+        var foundOnPeer = new ArrayList<ResyncPlan.Moved>();
         int asked = 0;
         for (ResyncPlan.Moved moved : all) {
-            if (asked < MOST && worth(moved)) {
+            if (asked < MAX_FILES && isWorthRenaming(moved)) {
                 asked++;
-                ask(moved, there);
+                checkOldName(moved, foundOnPeer);
             }
         }
-        readers.await(questions::allAnswered);
+        readers.await(requests::allAnswered);
         for (ResyncPlan.Moved moved : all) {
-            if (there.contains(moved)) {
-                pieces.still(ChangeLocks.Hold.names(), () -> moveNow(moved));
+            if (foundOnPeer.contains(moved)) {
+                steps.runWithHold(ChangeLocks.Hold.names(), () -> moveNow(moved));
             }
         }
     }
@@ -50,22 +54,22 @@ record MovedFiles(
      * Whether a rename is worthwhile. It never is for a hard-linked file, whose names are compared
      * together.
      */
-    private boolean worth(ResyncPlan.Moved moved) throws IOException {
+    private boolean isWorthRenaming(ResyncPlan.Moved moved) throws IOException {
         Optional<TreeAccess.Node> node = tree.lookup(moved.to().parent(), moved.to().name());
         return node.isPresent()
                 && node.get().id().equals(moved.file())
                 && (node.get().directory()
                         || (node.get().regular()
                                 && node.get().links() == 1
-                                && node.get().size() >= WORTH));
+                                && node.get().size() >= MIN_BYTES));
     }
 
     /** Asks whether the secondary has something under the old name. */
-    private void ask(ResyncPlan.Moved moved, List<ResyncPlan.Moved> there)
+    private void checkOldName(ResyncPlan.Moved moved, List<ResyncPlan.Moved> foundOnPeer)
             throws IOException, Cancelled {
         Entry from = moved.from();
-        readers.await(questions::room);
-        pieces.still(
+        readers.await(requests::hasCapacity);
+        steps.runWithHold(
                 ChangeLocks.Hold.names(),
                 () -> {
                     if (isDirectory(from.parent())) {
@@ -76,11 +80,11 @@ record MovedFiles(
                                         Optional.of(from.name()),
                                         false,
                                         List.of(from.name()));
-                        questions.ask(
-                                sender.internal(names),
+                        requests.register(
+                                sender.sendInternal(names),
                                 answer -> {
                                     if (isEqual(answer.differing().toArray())) {
-                                        there.add(moved);
+                                        foundOnPeer.add(moved);
                                     }
                                 });
                     }
@@ -103,7 +107,7 @@ record MovedFiles(
     private void moveNow(ResyncPlan.Moved moved) throws IOException {
         Entry from = moved.from();
         Entry to = moved.to();
-        if (!worth(moved) || !isDirectory(from.parent()) || !isDirectory(to.parent())) {
+        if (!isWorthRenaming(moved) || !isDirectory(from.parent()) || !isDirectory(to.parent())) {
             return;
         }
         Optional<TreeAccess.Node> other = tree.lookup(from.parent(), from.name());
@@ -116,6 +120,6 @@ record MovedFiles(
         var left = tree.stat(from.parent()).attributes().modified();
         var at = tree.stat(to.parent()).attributes().modified();
         var how = Operation.Rename.How.REPLACE;
-        sender.internal(new Operation.Rename(from, to, how, left, at));
+        sender.sendInternal(new Operation.Rename(from, to, how, left, at));
     }
 }

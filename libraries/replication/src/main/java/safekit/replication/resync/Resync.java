@@ -31,7 +31,7 @@ import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
 import safekit.replication.stream.Encoding;
 import safekit.replication.stream.Link;
-import safekit.replication.tree.Causes;
+import safekit.replication.tree.FailureMessages;
 import safekit.replication.tree.TreeAccess;
 
 /**
@@ -40,7 +40,7 @@ import safekit.replication.tree.TreeAccess;
  * secondary's disk.
  */
 public final class Resync {
-    private static final int PART = 512 << 10;
+    private static final int LOG_PART_BYTES = 512 << 10;
     private static final Signal.ExtentsPart.Which CHANGES = Signal.ExtentsPart.Which.CHANGES;
     private static final Signal.ExtentsPart.Which ACTIVITY = Signal.ExtentsPart.Which.ACTIVITY;
 
@@ -57,10 +57,10 @@ public final class Resync {
     private boolean interrupted;
 
     /** The last failure that was logged; empty if the last resync succeeded. */
-    private volatile String told = "";
+    private volatile String lastFailure = "";
 
     private @Nullable Copier copier;
-    private final CopyMeter progress;
+    private final ResyncMeter progress;
     private long lastCheckpoint;
     private final Map<Signal.ExtentsPart.Which, ByteArrayOutputStream> parts =
             new EnumMap<>(Signal.ExtentsPart.Which.class);
@@ -85,7 +85,7 @@ public final class Resync {
         this.settings = settings;
         this.report = report;
         this.raise = raise;
-        progress = new CopyMeter(sender, tree);
+        progress = new ResyncMeter(sender, tree);
     }
 
     // ---- the receiver's logs
@@ -94,14 +94,14 @@ public final class Resync {
      * Sends this node's logs to the primary, as secondary. This has a separate thread, because it
      * may have to search for files.
      */
-    public void offerLogs(long ofSession, GenerationRecord own, Link link) {
+    public void sendLogs(long sessionId, GenerationRecord own, Link link) {
         Threads.start(
                 "replication logs",
                 () -> {
                     try {
                         Logs logs = own.logs();
-                        offer(ofSession, link, CHANGES, logs.changes());
-                        offer(ofSession, link, ACTIVITY, logs.activity());
+                        sendLog(sessionId, link, CHANGES, logs.changes());
+                        sendLog(sessionId, link, ACTIVITY, logs.activity());
                     } catch (IOException failed) {
                         end(link, failed);
                     }
@@ -109,32 +109,32 @@ public final class Resync {
     }
 
     private void end(Link link, IOException failed) {
-        String why = new Causes(tree, report::path).of(failed);
+        String why = new FailureMessages(tree, report::path).of(failed);
         report.note("the reintegration failed: " + why);
         report.cannotReplicate(why);
-        if (!why.equals(told)) {
-            told = why;
+        if (!why.equals(lastFailure)) {
+            lastFailure = why;
             report.warn("The copy between the two nodes ended, and begins anew: " + why);
         }
         link.close("the reintegration failed: " + why);
     }
 
-    private void offer(
-            long ofSession, Link link, Signal.ExtentsPart.Which which, List<Integer> numbers)
+    private void sendLog(
+            long sessionId, Link link, Signal.ExtentsPart.Which which, List<Integer> numbers)
             throws IOException {
-        List<LogRecord> facts = LoggedFiles.told(tree, own(numbers)).facts();
-        byte[] bytes = ExtentFiles.image(facts, sender.extentSize());
-        int count = Math.max(1, (bytes.length + PART - 1) / PART);
+        List<LogRecord> records = LoggedFiles.completeForPeer(tree, localLogs(numbers)).records();
+        byte[] bytes = ExtentFiles.encode(records, sender.extentSize());
+        int count = Math.max(1, (bytes.length + LOG_PART_BYTES - 1) / LOG_PART_BYTES);
         for (int part = 0; part < count; part++) {
-            int to = Math.min(bytes.length, (part + 1) * PART);
-            byte[] content = java.util.Arrays.copyOfRange(bytes, part * PART, to);
+            int to = Math.min(bytes.length, (part + 1) * LOG_PART_BYTES);
+            byte[] content = java.util.Arrays.copyOfRange(bytes, part * LOG_PART_BYTES, to);
             boolean last = part == count - 1;
             var signal = new Signal.ExtentsPart(which, part, last, Bytes.copyOf(content));
-            link.put(signal.type(), ofSession, 0, Encoding.of(signal));
+            link.put(signal.type(), sessionId, 0, Encoding.of(signal));
         }
     }
 
-    private Extents own(List<Integer> numbers) throws IOException {
+    private Extents localLogs(List<Integer> numbers) throws IOException {
         return sender.getWithLock(() -> log.union(numbers));
     }
 
@@ -156,11 +156,11 @@ public final class Resync {
             copier.sessionEnds();
         }
         copier = null;
-        sender.quiescing(false); // A resync that waits to begin sees that its session has ended.
+        sender.setQuiescing(false); // A resync that waits to begin sees that its session has ended.
     }
 
     /** Takes a piece of the secondary's logs. */
-    public void heard(Signal.ExtentsPart part) {
+    public void logPartReceived(Signal.ExtentsPart part) {
         sender.locked(
                 () -> {
                     var bytes =
@@ -190,29 +190,29 @@ public final class Resync {
      * @param since seconds of the Unix epoch, for {@link GenerationComparison.Copy#SINCE_DATE}
      */
     public void start(
-            long ofSession,
+            long sessionId,
             GenerationComparison.Copy plan,
             GenerationRecord own,
             long since,
             Link link) {
-        Threads.start("replication copies", () -> run(ofSession, plan, own, since, link));
+        Threads.start("replication copies", () -> run(sessionId, plan, own, since, link));
     }
 
     private void run(
-            long ofSession,
+            long sessionId,
             GenerationComparison.Copy copy,
             GenerationRecord own,
             long since,
             Link link) {
         CopySettings how = settings.copy();
         var pace = new BandwidthLimit(how.bytesPerSecond(), System::nanoTime);
-        var pieces = new Pieces(sender, ofSession, how.timeoutNanos());
+        var steps = new StepRunner(sender, sessionId, how.timeoutNanos());
         long trusted = copy == GenerationComparison.Copy.SINCE_DATE ? since : Long.MIN_VALUE;
-        try (var work = new Copier(sender, tree, pieces, how, pace, trusted)) {
-            CopyPlanner.Planned planned = begin(work, ofSession, link, copy, own);
-            Owners.tell(
+        try (var work = new Copier(sender, tree, steps, how, pace, trusted)) {
+            ResyncPlanner.Planned planned = begin(work, sessionId, link, copy, own);
+            OwnerCheck.sendAsync(
                     tree,
-                    owner -> link.put(owner.type(), ofSession, 0, Encoding.of(owner)),
+                    owner -> link.put(owner.type(), sessionId, 0, Encoding.of(owner)),
                     report);
             ResyncPlan plan = planned.plan();
             progress.begin(work, plan, tooMany -> end(link, tooMany));
@@ -220,18 +220,18 @@ public final class Resync {
             if (everything) {
                 for (int directory = 0; directory < tree.directories(); directory++) {
                     report.updating(directory);
-                    work.everything(directory);
+                    work.copyEverything(directory);
                 }
             } else {
                 if (tree.directories() > 0) { // A module may have none.
                     report.updating(0);
                 }
-                work.listed(plan, planned.refinement());
+                work.copyPlanned(plan, planned.selector());
             }
             work.finish();
             report.copied(work.count().sent(everything));
-            told = "";
-            close(pieces);
+            lastFailure = "";
+            close(steps);
         } catch (Cancelled over) {
             report.note("the reintegration was interrupted");
         } catch (IOException failed) {
@@ -242,10 +242,10 @@ public final class Resync {
     }
 
     /** Ends a resync after everything was sent. */
-    private void close(Pieces pieces) throws IOException, Cancelled {
+    private void close(StepRunner steps) throws IOException, Cancelled {
         sender.lock.lock();
         try {
-            pieces.alive(true);
+            steps.checkActive(true);
             lastCheckpoint = sender.checkpoint();
         } finally {
             sender.lock.unlock();
@@ -256,67 +256,68 @@ public final class Resync {
      * Briefly blocks all changes; every later change is sent. They stay blocked until the plan has
      * determined the doubtful names, because these decide how files are introduced.
      */
-    private CopyPlanner.Planned begin(
+    private ResyncPlanner.Planned begin(
             Copier work,
-            long ofSession,
+            long sessionId,
             Link link,
             GenerationComparison.Copy copy,
             GenerationRecord own)
             throws IOException, Cancelled {
-        var planning = new CopyPlanner(sender, tree, log, copy, own, theirs(ofSession));
-        planning.look(System.nanoTime() + settings.lockTimeoutNanos());
+        var planning = new ResyncPlanner(sender, tree, log, copy, own, awaitPeerLogs(sessionId));
+        planning.prepare(System.nanoTime() + settings.lockTimeoutNanos());
         sender.lock.lock();
         try {
-            open(work, ofSession, link);
-            boolean again = interrupted;
+            open(work, sessionId, link);
+            boolean resumed = interrupted;
             interrupted = true;
-            return planning.plan(again);
+            return planning.plan(resumed);
         } finally {
-            if (session == ofSession) {
-                sender.quiescing(false);
+            if (session == sessionId) {
+                sender.setQuiescing(false);
             }
             sender.lock.unlock();
         }
     }
 
     /** Waits for the secondary's logs. */
-    private CopyPlanner.Theirs theirs(long ofSession) throws IOException, Cancelled {
+    private ResyncPlanner.PeerLogs awaitPeerLogs(long sessionId) throws IOException, Cancelled {
         sender.lock.lock();
         try {
             long deadline = System.nanoTime() + settings.lockTimeoutNanos();
-            while (session == ofSession && logs.size() < 2) {
-                inTime(sender.await(deadline), "the receiver's logs did not come");
+            while (session == sessionId && logs.size() < 2) {
+                requireInTime(sender.await(deadline), "the receiver's logs did not come");
             }
-            if (session != ofSession) {
+            if (session != sessionId) {
                 throw new Cancelled();
             }
             Extents unknown = ExtentFiles.everything();
-            return new CopyPlanner.Theirs(
+            return new ResyncPlanner.PeerLogs(
                     logs.getOrDefault(CHANGES, unknown), logs.getOrDefault(ACTIVITY, unknown));
         } finally {
             sender.lock.unlock();
         }
     }
 
-    private void open(Copier work, long ofSession, Link link) throws IOException, Cancelled {
+    private void open(Copier work, long sessionId, Link link) throws IOException, Cancelled {
         long deadline = System.nanoTime() + settings.lockTimeoutNanos();
-        if (session == ofSession) {
-            sender.quiescing(true);
+        if (session == sessionId) {
+            sender.setQuiescing(true);
         }
-        while (session == ofSession
-                && !(sender.changeLocks.empty() && sender.flight().outstanding().unsent() == 0)) {
-            inTime(sender.await(deadline), "an operation did not end");
+        while (session == sessionId
+                && !(sender.changeLocks.isIdle()
+                        && sender.inFlight().outstanding().unsent() == 0)) {
+            requireInTime(sender.await(deadline), "an operation did not end");
         }
-        if (session != ofSession) {
+        if (session != sessionId) {
             throw new Cancelled();
         }
         copier = work;
         lastCheckpoint = 0;
-        sender.open(ofSession, link, true, work::unseen);
+        sender.open(sessionId, link, true, work::fileIntroduced);
         sender.put(new Signal.Async(settings.acknowledgeOnReceipt()));
     }
 
-    private static void inTime(boolean yes, String why) throws IOException {
+    private static void requireInTime(boolean yes, String why) throws IOException {
         if (!yes) {
             throw new IOException(why);
         }
@@ -324,7 +325,7 @@ public final class Resync {
 
     /** How far the last resync is. */
     public CopyProgress progress() {
-        return progress.now();
+        return progress.progress();
     }
 
     // ---- answers

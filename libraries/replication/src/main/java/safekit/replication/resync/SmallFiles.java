@@ -25,16 +25,16 @@ import safekit.replication.tree.Xxh3;
  */
 final class SmallFiles {
     /** A file up to this many bytes is copied as a whole. */
-    private static final int WHOLE = 256 << 10;
+    private static final int MAX_FILE_BYTES = 256 << 10;
 
-    private static final int TOGETHER = 16;
-    private static final long TOGETHER_BYTES = 1 << 20;
+    private static final int BATCH_FILES = 16;
+    private static final long BATCH_BYTES = 1 << 20;
 
     private final Sender sender;
     private final TreeAccess tree;
-    private final Pieces pieces;
-    private final Readers readers;
-    private final OpenQuestions questions;
+    private final StepRunner steps;
+    private final ReaderPool readers;
+    private final PendingRequests requests;
     private final FileCopy copy;
     private final BandwidthLimit limit;
     private final long trustedUntil;
@@ -44,17 +44,17 @@ final class SmallFiles {
     SmallFiles(
             Sender sender,
             TreeAccess tree,
-            Pieces pieces,
-            Readers readers,
-            OpenQuestions questions,
+            StepRunner steps,
+            ReaderPool readers,
+            PendingRequests requests,
             FileCopy copy,
             BandwidthLimit limit,
             long trustedUntil) {
         this.sender = sender;
         this.tree = tree;
-        this.pieces = pieces;
+        this.steps = steps;
         this.readers = readers;
-        this.questions = questions;
+        this.requests = requests;
         this.copy = copy;
         this.limit = limit;
         this.trustedUntil = trustedUntil;
@@ -66,7 +66,7 @@ final class SmallFiles {
     }
 
     /** Copies these files, which the secondary may have. The caller holds the lock. */
-    void bring(List<TreeAccess.Node> nodes) {
+    void enqueue(List<TreeAccess.Node> nodes) {
         if (!nodes.isEmpty()) {
             parts++;
             readers.add(new Part(nodes));
@@ -80,10 +80,10 @@ final class SmallFiles {
      * @param sequence of the listing that asks
      * @param positions of the nodes in it
      */
-    void bringWhenAnswered(long sequence, List<TreeAccess.Node> nodes, List<Integer> positions) {
+    void enqueueWhenAnswered(long sequence, List<TreeAccess.Node> nodes, List<Integer> positions) {
         parts++;
         var part = new Part(nodes);
-        questions.ask(
+        requests.register(
                 sequence,
                 answer -> {
                     BitSet made = BitSet.valueOf(answer.differing().toArray());
@@ -95,7 +95,7 @@ final class SmallFiles {
                 });
     }
 
-    private final class Part implements CopyWork.Work {
+    private final class Part implements ResyncWork.Work {
         final List<TreeAccess.Node> nodes;
         final BitSet fresh = new BitSet();
         boolean answered;
@@ -108,27 +108,30 @@ final class SmallFiles {
         }
 
         @Override
-        public CopyWork.@Nullable Piece next() {
+        public ResyncWork.@Nullable Piece next() {
             if (at == nodes.size()) {
                 return null;
             }
-            var files = new ArrayList<CopyWork.File>();
-            long most = limit.piece(TOGETHER_BYTES);
+            var files = new ArrayList<ResyncWork.File>();
+            long maxBytes = limit.chunkSize(BATCH_BYTES);
             long bytes = 0;
-            long travels = 0;
-            long room = pieces.maxBytes();
-            while (at < nodes.size() && files.size() < TOGETHER && bytes < most && travels < room) {
+            long bytesToSend = 0;
+            long room = steps.maxBytes();
+            while (at < nodes.size()
+                    && files.size() < BATCH_FILES
+                    && bytes < maxBytes
+                    && bytesToSend < room) {
                 TreeAccess.Node node = nodes.get(at);
-                var file = new CopyWork.File(node.id(), fresh.get(at), this::done);
+                var file = new ResyncWork.File(node.id(), fresh.get(at), this::done);
                 file.present = answered && !file.fresh;
                 files.add(file);
-                long size = node.size() > WHOLE ? 0 : node.size();
+                long size = node.size() > MAX_FILE_BYTES ? 0 : node.size();
                 bytes += size;
-                travels += fresh.get(at) ? size : 0;
+                bytesToSend += fresh.get(at) ? size : 0;
                 at++;
             }
-            long data = travels;
-            return () -> some(files, data);
+            long data = bytesToSend;
+            return () -> copyBatch(files, data);
         }
 
         private void done() {
@@ -137,15 +140,15 @@ final class SmallFiles {
         }
     }
 
-    private void some(List<CopyWork.File> files, long data) throws IOException, Cancelled {
-        pieces.pause(limit.reserve(data));
-        readers.await(questions::room);
-        pieces.copying(
+    private void copyBatch(List<ResyncWork.File> files, long data) throws IOException, Cancelled {
+        steps.pause(limit.reserve(data));
+        readers.await(requests::hasCapacity);
+        steps.copyData(
                 data,
                 files.stream().map(file -> ChangeLocks.Hold.whole(file.id)).toList(),
                 () -> {
                     var contents = new ArrayList<Content>();
-                    for (CopyWork.File file : files) {
+                    for (ResyncWork.File file : files) {
                         contents.add(read(file));
                     }
                     return contents;
@@ -167,10 +170,10 @@ final class SmallFiles {
             @Nullable ByteBuffer data,
             boolean attributesOnly) {}
 
-    private Content read(CopyWork.File file) throws IOException {
+    private Content read(ResyncWork.File file) throws IOException {
         try {
             TreeAccess.Node node = tree.stat(file.id);
-            boolean old = CopyWork.touched(node.attributes()) < trustedUntil;
+            boolean old = ResyncWork.lastChangeSeconds(node.attributes()) < trustedUntil;
             return node.regular() && !(file.present && old)
                     ? readRegular(file.id)
                     : new Content(node, tree.extended(file.id), null, true);
@@ -183,7 +186,7 @@ final class SmallFiles {
         try (TreeAccess.OpenFile file = tree.open(id, false)) {
             TreeAccess.Node node = file.stat();
             boolean sparse = node.size() > 0 && file.hole(0) < node.size();
-            if (node.size() > WHOLE || sparse) {
+            if (node.size() > MAX_FILE_BYTES || sparse) {
                 return new Content(node, List.of(), null, false);
             }
             ByteBuffer data = ByteBuffer.allocate((int) node.size());
@@ -196,7 +199,7 @@ final class SmallFiles {
      * Sends a file. One that the secondary does not know any more is gone. The caller holds the
      * lock.
      */
-    private void send(CopyWork.File file, Content content) {
+    private void send(ResyncWork.File file, Content content) {
         TreeAccess.Node node = content.node;
         ByteBuffer data = content.data;
         if (node == null || !sender.known.has(file.id)) {
@@ -207,21 +210,21 @@ final class SmallFiles {
         } else if (data == null) {
             copy.begin(file, node, one -> ZoneWork.from(copy, one, 0));
         } else if (file.fresh) {
-            whole(file, node, content.extended, data);
-            copy.count().passed(data.remaining());
+            sendWhole(file, node, content.extended, data);
+            copy.count().bytesCompleted(data.remaining());
         } else {
-            ask(file, node, content.extended, data);
+            compare(file, node, content.extended, data);
         }
     }
 
-    private void whole(
-            CopyWork.File file,
+    private void sendWhole(
+            ResyncWork.File file,
             TreeAccess.Node node,
             List<Operation.ExtendedAttribute> extended,
             ByteBuffer data) {
         byte[] all = new byte[data.remaining()];
         data.duplicate().get(all);
-        sender.internal(
+        sender.sendInternal(
                 new Operation.Whole(
                         file.id, node.attributes(), node.accessed(), extended, Bytes.copyOf(all)));
         if (data.hasRemaining()) {
@@ -230,15 +233,15 @@ final class SmallFiles {
         copy.done(file);
     }
 
-    private void ask(
-            CopyWork.File file,
+    private void compare(
+            ResyncWork.File file,
             TreeAccess.Node node,
             List<Operation.ExtendedAttribute> extended,
             ByteBuffer data) {
         int block = BlockCompare.COARSE;
         int length = data.remaining();
         long number =
-                sender.internal(
+                sender.sendInternal(
                         new Operation.WholeCompare(
                                 file.id,
                                 node.attributes(),
@@ -250,27 +253,27 @@ final class SmallFiles {
         file.size = length;
         file.scanned = true;
         file.open = 1;
-        var question = new CopyWork.Question(file, 0, length, block);
-        questions.ask(number, answer -> answered(question, answer));
+        var request = new ResyncWork.Comparison(file, 0, length, block);
+        requests.register(number, answer -> answered(request, answer));
         copy.count().compared(length);
     }
 
-    private void answered(CopyWork.Question question, Signal.Differences answer) {
+    private void answered(ResyncWork.Comparison request, Signal.Differences answer) {
         BitSet differing = BitSet.valueOf(answer.differing().toArray());
         if (differing.isEmpty()) {
-            copy.count().passed(question.length());
-            copy.done(question.file());
+            copy.count().bytesCompleted(request.length());
+            copy.done(request.file());
         } else if (answer.blocks() == 1) {
-            readers.first(() -> again(question.file()));
+            readers.addUrgent(() -> resend(request.file()));
         } else {
-            readers.first(() -> copy.differs(question, differing, answer.blocks()));
+            readers.addUrgent(() -> copy.copyDiffering(request, differing, answer.blocks()));
         }
     }
 
     /** Resends a file of a single block, with its current data. */
-    private void again(CopyWork.File file) throws IOException, Cancelled {
-        pieces.pause(limit.reserve(file.size));
-        pieces.copying(
+    private void resend(ResyncWork.File file) throws IOException, Cancelled {
+        steps.pause(limit.reserve(file.size));
+        steps.copyData(
                 file.size,
                 List.of(ChangeLocks.Hold.whole(file.id)),
                 () -> read(file),
@@ -284,8 +287,8 @@ final class SmallFiles {
                         file.open = 0;
                         copy.begin(file, node, one -> ZoneWork.from(copy, one, 0));
                     } else {
-                        whole(file, node, content.extended, data);
-                        copy.count().passed(data.remaining());
+                        sendWhole(file, node, content.extended, data);
+                        copy.count().bytesCompleted(data.remaining());
                     }
                 });
     }

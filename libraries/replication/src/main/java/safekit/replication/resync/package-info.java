@@ -9,15 +9,15 @@
  * read waits until that range is in the stream, so old data never arrives after new data.
  *
  * <ul>
- *   <li>{@code Resync} exchanges the logs, {@code CopyPlanner} plans, {@code Copier} walks the
+ *   <li>{@code Resync} exchanges the logs, {@code ResyncPlanner} plans, {@code Copier} walks the
  *       tree, and {@code MovedFiles} replays renames
  *   <li>{@code DirectoryListing} sends names, {@code SmallFiles} small files, and {@code FileCopy}
- *       large ones, in the ranges that {@code ZoneWork} and {@code Refinement} choose
- *   <li>{@code Pieces} locks what is read and sent, and {@code OpenQuestions} tracks the
+ *       large ones, in the ranges that {@code ZoneWork} and {@code ZoneSelector} choose
+ *   <li>{@code StepRunner} locks what is read and sent, and {@code PendingRequests} tracks the
  *       secondary's answers
- *   <li>{@code Readers} are the threads, throttled by {@code BandwidthLimit}, or by {@code
+ *   <li>{@code ReaderPool} are the threads, throttled by {@code BandwidthLimit}, or by {@code
  *       ResyncPacer} for a busy application
- *   <li>{@code CopyMeter} and {@code CopyEstimator} report the progress and the total
+ *   <li>{@code ResyncMeter} and {@code ResyncEstimator} report the progress and the total
  * </ul>
  */
 package safekit.replication.resync;

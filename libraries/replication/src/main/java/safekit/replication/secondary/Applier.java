@@ -33,11 +33,11 @@ import safekit.replication.tree.TreeAccess;
 final class Applier {
     private final TreeAccess tree;
     private final FileTable files = new FileTable();
-    private final CopyApplier copyApplier;
+    private final ResyncApplier resyncApplier;
     private final OverwriteListener listener;
     private final Map<FileId, Closeable> unnamed = new HashMap<>();
     private final TreeComparison comparison;
-    private volatile boolean lenient;
+    private volatile boolean resyncing;
     private final WrittenFiles written = new WrittenFiles();
 
     /**
@@ -47,59 +47,60 @@ final class Applier {
      */
     Applier(
             TreeAccess all,
-            boolean lenient,
+            boolean resyncing,
             OverwriteListener listener,
             Consumer<FileId> detail,
-            FoundDifferences verification) {
+            VerificationResults verification) {
         this.listener = listener;
         this.tree = listener.equals(OverwriteListener.NONE) ? all : new ObservedTree(all, listener);
-        this.lenient = lenient;
-        if (!lenient) {
-            files.strict();
+        this.resyncing = resyncing;
+        if (!resyncing) {
+            files.endResync();
         }
-        copyApplier = new CopyApplier(tree, files, this, detail);
+        resyncApplier = new ResyncApplier(tree, files, this, detail);
         comparison = new TreeComparison(tree, this, verification);
     }
 
     /** Whether a resync is in progress, so that the data is inconsistent. */
-    boolean lenient() {
-        return lenient;
+    boolean isResyncing() {
+        return resyncing;
     }
 
     /** Called when the resync is complete. Returns its statistics. */
-    Report.Statistics strict() {
-        lenient = false;
-        listener.ends();
-        files.strict();
-        return copyApplier.brought().statistics();
+    Report.Statistics endResync() {
+        resyncing = false;
+        listener.resyncEnded();
+        files.endResync();
+        return resyncApplier.totals().statistics();
     }
 
     /**
      * The local file for this id of the primary. Empty if it was deleted, so that there is nothing
      * to do.
      */
-    Optional<FileId> file(FileId sender) throws IOException {
+    Optional<FileId> file(FileId remoteId) throws IOException {
         FileId own =
-                files.own(sender)
-                        .orElseThrow(() -> new IOException(sender + " was not introduced"));
-        return FileTable.gone(own) ? Optional.empty() : Optional.of(own);
+                files.localId(remoteId)
+                        .orElseThrow(() -> new IOException(remoteId + " was not introduced"));
+        return FileTable.isDeleted(own) ? Optional.empty() : Optional.of(own);
     }
 
-    FileId directory(FileId sender) throws IOException {
-        return file(sender).orElseThrow(() -> new IOException("directory " + sender + " is gone"));
+    FileId directory(FileId remoteId) throws IOException {
+        return file(remoteId)
+                .orElseThrow(() -> new IOException("directory " + remoteId + " is gone"));
     }
 
-    private Entry here(FileId parent, Name name) throws IOException {
+    private Entry localEntry(FileId parent, Name name) throws IOException {
         return new Entry(directory(parent), name);
     }
 
-    /** Writes data of the application. The file stays open until {@link #rest}. */
-    void write(FileId sender, long offset, ByteBuffer data, Moment modified) throws IOException {
-        if (!written.write(sender, offset, data, modified)) {
-            Optional<FileId> own = file(sender);
+    /** Writes data of the application. The file stays open until {@link #closeWrittenFiles}. */
+    void write(FileId remoteId, long offset, ByteBuffer data, Moment modified) throws IOException {
+        if (!written.write(remoteId, offset, data, modified)) {
+            Optional<FileId> own = file(remoteId);
             if (own.isPresent()) {
-                written.open(sender, tree.open(own.get(), true));
-                written.write(sender, offset, data, modified);
+                written.open(remoteId, tree.open(own.get(), true));
+                written.write(remoteId, offset, data, modified);
             }
         }
     }
@@ -108,8 +109,8 @@ final class Applier {
      * Sets the modification times of the files that were written, and closes them. This comes
      * before every operation but writes and syncs.
      */
-    void rest() throws IOException {
-        written.rest();
+    void closeWrittenFiles() throws IOException {
+        written.closeAll();
     }
 
     /** Closes the files that were written, after an operation failed. */
@@ -118,8 +119,8 @@ final class Applier {
     }
 
     /** Writes data that a resync copies. The times of the file follow later. */
-    void copy(FileId sender, long offset, ByteBuffer data) throws IOException {
-        copyApplier.copy(sender, offset, data);
+    void copy(FileId remoteId, long offset, ByteBuffer data) throws IOException {
+        resyncApplier.copy(remoteId, offset, data);
     }
 
     /**
@@ -129,14 +130,14 @@ final class Applier {
     @Nullable Signal apply(Operation operation, long sequence) throws IOException {
         return switch (operation) {
             case Operation.Compare c ->
-                    differences(sequence, c.digests().count(), copyApplier.compare(c));
+                    differences(sequence, c.digests().count(), resyncApplier.compare(c));
             case Operation.WholeCompare w ->
-                    differences(sequence, w.digests().count(), copyApplier.wholeCompare(w));
+                    differences(sequence, w.digests().count(), resyncApplier.wholeCompare(w));
             case Operation.VerifyNames v -> differences(sequence, 1, comparison.names(v));
             case Operation.VerifyFile v ->
                     differences(sequence, 1 + v.digests().count(), comparison.file(v));
             case Operation.Listing l -> {
-                BitSet made = copyApplier.listing(l);
+                BitSet made = resyncApplier.listing(l);
                 yield l.single() ? null : differences(sequence, l.entries().size(), made);
             }
             default -> {
@@ -161,39 +162,40 @@ final class Applier {
             case Operation.Create create -> create(create);
             case Operation.CreateUnnamed c -> createUnnamed(c);
             case Operation.Link link -> link(link);
-            case Operation.Unlink(var parent, var name, var at) -> remove(here(parent, name), at);
+            case Operation.Unlink(var parent, var name, var at) ->
+                    remove(localEntry(parent, name), at);
             case Operation.RemoveDirectory(var parent, var name, var at) ->
-                    remove(here(parent, name), at);
+                    remove(localEntry(parent, name), at);
             case Operation.Rename rename -> rename(rename);
             case Operation.Introduce(var file, var entry) -> introduce(file, entry);
             case Operation.Forget(var file) -> forget(file);
-            case Operation.Whole whole -> copyApplier.whole(whole);
-            case Operation.Hole hole -> copyApplier.hole(hole);
-            case Operation.Extended e -> ofFile(e.file(), e);
+            case Operation.Whole whole -> resyncApplier.whole(whole);
+            case Operation.Hole hole -> resyncApplier.hole(hole);
+            case Operation.Extended e -> applyToFile(e.file(), e);
             case Operation.Compare c -> throw new IOException("a comparison is answered");
             case Operation.WholeCompare c -> throw new IOException("a comparison is answered");
             case Operation.Listing l -> throw new IOException("a listing is answered");
             case Operation.VerifyNames v -> throw new IOException("it is answered");
             case Operation.VerifyFile v -> throw new IOException("it is answered");
             case Operation.Sync s -> throw new IOException("a sync is answered");
-            case Operation.Truncate t -> ofFile(t.file(), t);
-            case Operation.SetAttributes s -> ofFile(s.file(), s);
-            case Operation.Times t -> ofFile(t.file(), t);
-            case Operation.SetExtended s -> ofFile(s.file(), s);
-            case Operation.RemoveExtended r -> ofFile(r.file(), r);
-            case Operation.Allocate a -> ofFile(a.file(), a);
+            case Operation.Truncate t -> applyToFile(t.file(), t);
+            case Operation.SetAttributes s -> applyToFile(s.file(), s);
+            case Operation.Times t -> applyToFile(t.file(), t);
+            case Operation.SetExtended s -> applyToFile(s.file(), s);
+            case Operation.RemoveExtended r -> applyToFile(r.file(), r);
+            case Operation.Allocate a -> applyToFile(a.file(), a);
         }
     }
 
-    private void ofFile(FileId sender, Operation operation) throws IOException {
-        Optional<FileId> file = file(sender);
+    private void applyToFile(FileId remoteId, Operation operation) throws IOException {
+        Optional<FileId> file = file(remoteId);
         if (file.isEmpty()) {
             return;
         }
         FileId own = file.get();
         switch (operation) {
             case Operation.Truncate t -> {
-                if (!lenient || tree.stat(own).size() != t.size()) {
+                if (!resyncing || tree.stat(own).size() != t.size()) {
                     tree.truncate(own, t.size());
                 }
                 modified(own, t.modified());
@@ -214,7 +216,7 @@ final class Applier {
 
     private void removeExtended(FileId own, Bytes name) throws IOException {
         boolean missing = tree.extended(own).stream().noneMatch(one -> one.name().equals(name));
-        if (!lenient || !missing) { // The resync may have removed it already.
+        if (!resyncing || !missing) { // The resync may have removed it already.
             tree.removeExtended(own, name);
         }
     }
@@ -224,20 +226,20 @@ final class Applier {
         tree.setAttributes(own, Operation.Mask.MODIFIED, attributes, at);
     }
 
-    private void introduce(FileId sender, Entry entry) throws IOException {
-        Entry here = here(entry.parent(), entry.name());
+    private void introduce(FileId remoteId, Entry entry) throws IOException {
+        Entry here = localEntry(entry.parent(), entry.name());
         TreeAccess.Node node =
                 tree.lookup(here.parent(), here.name())
                         .orElseThrow(() -> new FileFailed(here, "is not here"));
-        if (!lenient && files.takenByAnother(node.id(), sender)) {
+        if (!resyncing && files.isBoundToAnother(node.id(), remoteId)) {
             throw new FileFailed(here, "is another file here");
         }
-        files.bind(sender, node.id());
+        files.bind(remoteId, node.id());
     }
 
     private void create(Operation.Create c) throws IOException {
-        Entry here = here(c.parent(), c.name());
-        if (lenient && replaces(c, here)) {
+        Entry here = localEntry(c.parent(), c.name());
+        if (resyncing && reuseExisting(c, here)) {
             return;
         }
         TreeAccess.Node made = tree.create(here, c.attributes(), c.device(), c.target());
@@ -249,27 +251,27 @@ final class Applier {
      * During a resync: whether the file that has this name is the right one already. If not, it is
      * removed.
      */
-    private boolean replaces(Operation.Create c, Entry here) throws IOException {
-        Optional<FileId> own = files.own(c.file()).filter(id -> !FileTable.gone(id));
-        if (own.isPresent() && makeRoom(here, own.get())) {
+    private boolean reuseExisting(Operation.Create c, Entry here) throws IOException {
+        Optional<FileId> own = files.localId(c.file()).filter(id -> !FileTable.isDeleted(id));
+        if (own.isPresent() && removeConflicting(here, own.get())) {
             tree.link(own.get(), here); // A symbolic link that was listed with two names at once.
         }
-        Optional<TreeAccess.Node> there = tree.lookup(here.parent(), here.name());
-        if (there.isEmpty()) {
+        Optional<TreeAccess.Node> existing = tree.lookup(here.parent(), here.name());
+        if (existing.isEmpty()) {
             return false;
         }
         boolean same =
-                there.get().symlink()
+                existing.get().symlink()
                         && type(c.attributes()) == TreeAccess.Modes.SYMLINK
-                        && copyApplier.free(there.get(), c.file())
-                        && tree.target(there.get().id()).equals(c.target());
+                        && resyncApplier.canBind(existing.get(), c.file())
+                        && tree.target(existing.get().id()).equals(c.target());
         if (!same) {
-            removeAll(here, there.get());
+            removeAll(here, existing.get());
             return false;
         }
-        files.bind(c.file(), there.get().id());
-        tree.replaceExtended(there.get().id(), List.of()); // The primary's attributes follow.
-        tree.setAttributes(there.get().id(), Operation.Mask.EQUAL, c.attributes(), c.at());
+        files.bind(c.file(), existing.get().id());
+        tree.replaceExtended(existing.get().id(), List.of()); // The primary's attributes follow.
+        tree.setAttributes(existing.get().id(), Operation.Mask.EQUAL, c.attributes(), c.at());
         return true;
     }
 
@@ -279,19 +281,19 @@ final class Applier {
         files.bind(c.file(), made.id());
     }
 
-    private void forget(FileId sender) throws IOException {
-        Optional<FileId> own = files.own(sender);
+    private void forget(FileId remoteId) throws IOException {
+        Optional<FileId> own = files.localId(remoteId);
         if (own.isPresent()) {
-            letGo(own.get());
+            closeUnnamed(own.get());
         }
-        files.forget(sender);
+        files.forget(remoteId);
     }
 
     /**
      * Closes the descriptor that keeps an unnamed file alive, once the file has a name or will
      * never get one.
      */
-    private void letGo(FileId own) throws IOException {
+    private void closeUnnamed(FileId own) throws IOException {
         Closeable kept = unnamed.remove(own);
         if (kept != null) {
             kept.close();
@@ -302,48 +304,48 @@ final class Applier {
     Applier after(@Nullable Applier other) throws IOException {
         if (other != null && other != this) {
             for (FileId own : List.copyOf(other.unnamed.keySet())) {
-                other.letGo(own);
+                other.closeUnnamed(own);
             }
         }
         return this;
     }
 
     private void link(Operation.Link l) throws IOException {
-        Entry here = here(l.parent(), l.name());
+        Entry here = localEntry(l.parent(), l.name());
         Optional<FileId> own = file(l.file());
         if (own.isEmpty()) {
             throw new IOException("a file without a name is linked");
         }
-        if (lenient && !makeRoom(here, own.get())) {
+        if (resyncing && !removeConflicting(here, own.get())) {
             return;
         }
         tree.link(own.get(), here);
-        letGo(own.get());
+        closeUnnamed(own.get());
         modified(here.parent(), l.at());
     }
 
     /** Removes what has this name. Returns false when it is the wanted file itself, which stays. */
-    boolean makeRoom(Entry here, FileId wanted) throws IOException {
-        Optional<TreeAccess.Node> there = tree.lookup(here.parent(), here.name());
-        if (there.isPresent() && there.get().id().equals(wanted)) {
+    boolean removeConflicting(Entry here, FileId wanted) throws IOException {
+        Optional<TreeAccess.Node> existing = tree.lookup(here.parent(), here.name());
+        if (existing.isPresent() && existing.get().id().equals(wanted)) {
             return false;
         }
-        if (there.isPresent()) {
-            removeAll(here, there.get());
+        if (existing.isPresent()) {
+            removeAll(here, existing.get());
         }
         return true;
     }
 
     private void remove(Entry here, Moment at) throws IOException {
-        Optional<TreeAccess.Node> there = tree.lookup(here.parent(), here.name());
-        if (there.isEmpty()) {
-            if (!lenient) {
+        Optional<TreeAccess.Node> existing = tree.lookup(here.parent(), here.name());
+        if (existing.isEmpty()) {
+            if (!resyncing) {
                 throw new FileFailed(here, "is not here");
             }
-        } else if (lenient) {
-            removeAll(here, there.get());
+        } else if (resyncing) {
+            removeAll(here, existing.get());
         } else {
-            removeOne(here, there.get());
+            removeOne(here, existing.get());
         }
         modified(here.parent(), at);
     }
@@ -390,8 +392,8 @@ final class Applier {
     private record Removal(Entry here, TreeAccess.Node node, Iterator<Name> below) {}
 
     private void rename(Operation.Rename r) throws IOException {
-        Entry from = here(r.from().parent(), r.from().name());
-        Entry to = here(r.to().parent(), r.to().name());
+        Entry from = localEntry(r.from().parent(), r.from().name());
+        Entry to = localEntry(r.to().parent(), r.to().name());
         Optional<TreeAccess.Node> moved = tree.lookup(from.parent(), from.name());
         Optional<TreeAccess.Node> target = tree.lookup(to.parent(), to.name());
         boolean exchange = r.how() == Operation.Rename.How.EXCHANGE;
@@ -400,7 +402,7 @@ final class Applier {
                         && target.isPresent()
                         && moved.get().id().equals(target.get().id());
         if (target.isPresent() && !exchange && !same) {
-            if (lenient) {
+            if (resyncing) {
                 removeAll(to, target.get());
             } else if (target.get().directory() || target.get().links() == 1) {
                 files.removed(target.get().id());

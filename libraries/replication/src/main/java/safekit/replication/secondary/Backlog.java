@@ -7,24 +7,24 @@ import safekit.replication.stream.Link;
 
 /**
  * The queue of what the secondary has received and still has to apply. Guarded by the lock of the
- * secondary, but any thread may call {@link #crowded}.
+ * secondary, but any thread may call {@link #isFull}.
  */
 final class Backlog {
-    private static final long MAX = 32 << 20;
+    private static final long MAX_BYTES = 32 << 20;
 
     private final ArrayDeque<QueuedFrame> queue = new ArrayDeque<>();
     private final ReceiveBuffer received = new ReceiveBuffer();
     private long bytes;
-    private volatile boolean crowded;
+    private volatile boolean full;
 
     /** How many items left the queue; the last one of them may still be applied. */
     private long taken;
 
     private boolean applying;
 
-    /** Whether more than {@link #MAX} bytes wait to be applied. */
-    boolean crowded() {
-        return crowded;
+    /** Whether more than {@link #MAX_BYTES} bytes wait to be applied. */
+    boolean isFull() {
+        return full;
     }
 
     boolean isEmpty() {
@@ -43,7 +43,7 @@ final class Backlog {
 
     /** Keeps the operations of a frame. */
     void add(QueuedFrame.Session session, Link link, FrameReader frame, ByteBuffer from) {
-        ReceiveBuffer.Slab slab = received.keep(from, frame.from(), frame.to());
+        ReceiveBuffer.Slab slab = received.store(from, frame.from(), frame.to());
         int end = slab.bytes().position();
         int start = end - (frame.to() - frame.from());
         add(new QueuedFrame(session, link, frame.sequence(), slab, start, end, frame.newer(), 0));
@@ -51,13 +51,13 @@ final class Backlog {
 
     void add(QueuedFrame item) {
         queue.add(item);
-        grown(item.bytes());
+        addBytes(item.bytes());
     }
 
     /** Takes the next item, which is then being applied. */
     QueuedFrame take() {
         QueuedFrame item = queue.remove();
-        grown(-item.bytes());
+        addBytes(-item.bytes());
         taken++;
         applying = true;
         return item;
@@ -75,7 +75,7 @@ final class Backlog {
         queue.stream().filter(item -> item.session().equals(session)).forEach(this::free);
         queue.removeIf(item -> item.session().equals(session) && item.link() != null);
         taken += before - queue.size();
-        grown(queue.stream().mapToLong(QueuedFrame::bytes).sum() - bytes);
+        addBytes(queue.stream().mapToLong(QueuedFrame::bytes).sum() - bytes);
     }
 
     /** The position after everything that waits now. */
@@ -84,18 +84,18 @@ final class Backlog {
     }
 
     /** Whether everything before this position is applied or dropped. */
-    boolean passed(long place) {
-        return taken > place || (taken == place && !applying);
+    boolean passed(long position) {
+        return taken > position || (taken == position && !applying);
     }
 
-    private void grown(long more) {
+    private void addBytes(long more) {
         bytes += more;
-        crowded = bytes > MAX;
+        full = bytes > MAX_BYTES;
     }
 
     void free(QueuedFrame item) {
         if (item.slab() != null) {
-            received.done(item.slab());
+            received.release(item.slab());
         }
     }
 }

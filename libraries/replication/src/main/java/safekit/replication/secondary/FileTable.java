@@ -10,44 +10,48 @@ import safekit.replication.settings.FileLimit;
  * about 40 bytes. Used by the applier thread.
  */
 final class FileTable {
-    private static final FileId GONE = new FileId(-1, -1);
+    private static final FileId DELETED = new FileId(-1, -1);
 
     private final FileLimit limit = FileLimit.current();
     private final FilePairs pairs = new FilePairs();
-    private boolean strict;
+    private boolean resyncEnded;
 
     /** The local file for this id of the primary; empty if it was never introduced. */
-    Optional<FileId> own(FileId file) {
+    Optional<FileId> localId(FileId file) {
         if (file.isRoot()) {
             return Optional.of(file);
         }
-        return pairs.knows(file) ? Optional.of(pairs.ours(file).orElse(GONE)) : Optional.empty();
+        return pairs.contains(file)
+                ? Optional.of(pairs.ours(file).orElse(DELETED))
+                : Optional.empty();
     }
 
     /** Whether the last name of the file went away here. */
-    static boolean gone(FileId own) {
-        return own.equals(GONE);
+    static boolean isDeleted(FileId own) {
+        return own.equals(DELETED);
     }
 
-    /** Whether the file {@code here} is bound to an id of the primary other than {@code sender}. */
-    boolean takenByAnother(FileId here, FileId sender) {
-        return pairs.theirs(here).filter(bound -> !bound.equals(sender)).isPresent();
+    /**
+     * Whether the file {@code here} is bound to an id of the primary other than {@code remoteId}.
+     */
+    boolean isBoundToAnother(FileId here, FileId remoteId) {
+        return pairs.theirs(here).filter(bound -> !bound.equals(remoteId)).isPresent();
     }
 
-    void bind(FileId sender, FileId here) throws FileLimit.Exceeded {
-        if (pairs.size() >= limit.files() && !pairs.knows(sender)) {
+    void bind(FileId remoteId, FileId here) throws FileLimit.Exceeded {
+        if (pairs.size() >= limit.files() && !pairs.contains(remoteId)) {
             limit.check(pairs.size() + 1L);
         }
-        pairs.put(sender, here);
+        pairs.put(remoteId, here);
     }
 
     /** Records that the last name of this file is removed. */
     void removed(FileId here) {
-        Optional<FileId> sender = pairs.theirs(here);
-        if (sender.isPresent() && strict) {
-            pairs.remove(sender.get());
-        } else if (sender.isPresent()) {
-            pairs.part(sender.get());
+        Optional<FileId> remoteId = pairs.theirs(here);
+        if (remoteId.isPresent() && resyncEnded) {
+            pairs.remove(remoteId.get());
+        } else if (remoteId.isPresent()) {
+            pairs.unpair(remoteId.get());
         }
     }
 
@@ -55,12 +59,12 @@ final class FileTable {
      * Called when the resync is complete. From now on the primary says nothing about files whose
      * last name is removed.
      */
-    void strict() {
-        strict = true;
-        pairs.removeParted();
+    void endResync() {
+        resyncEnded = true;
+        pairs.removeUnpaired();
     }
 
-    void forget(FileId sender) {
-        pairs.remove(sender);
+    void forget(FileId remoteId) {
+        pairs.remove(remoteId);
     }
 }

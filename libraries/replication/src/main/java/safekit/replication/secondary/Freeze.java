@@ -87,7 +87,7 @@ final class Freeze implements FrozenFiles {
     /** Occupies the applier thread until the freeze has ended and the spool is applied. */
     void run(QueuedFrame.Session session, Frames frames) throws IOException, Refused {
         try (spool) {
-            session.applier().rest();
+            session.applier().closeWrittenFiles();
             begun = true;
             QueuedFrame left = null;
             while (holds()) {
@@ -122,7 +122,7 @@ final class Freeze implements FrozenFiles {
             frames.apply(left);
             frames.free(left);
         }
-        session.applier().rest();
+        session.applier().closeWrittenFiles();
     }
 
     /** Returns the frame if the spool cannot take it. */

@@ -27,42 +27,42 @@ public final class ObservedTree extends ForwardingTree {
     @Override
     public OpenFile open(FileId file, boolean writing) throws IOException {
         OpenFile open = below.open(file, writing);
-        return writing ? new KeptFile(file, open, listener) : open;
+        return writing ? new ObservedFile(file, open, listener) : open;
     }
 
     @Override
     public Node make(Entry at, int mode, long device, Bytes target) throws IOException {
-        listener.comes(at);
+        listener.beforeCreate(at);
         return made(below.make(at, mode, device, target));
     }
 
     @Override
     public Node create(Entry at, Attributes attributes, long device, Bytes target)
             throws IOException {
-        listener.comes(at);
+        listener.beforeCreate(at);
         return made(below.create(at, attributes, device, target));
     }
 
     private Node made(Node node) {
-        listener.made(node.id());
+        listener.created(node.id());
         return node;
     }
 
     @Override
     public void write(FileId file, long offset, ByteBuffer from) throws IOException {
-        listener.overwrites(file, offset, from.remaining());
+        listener.beforeWrite(file, offset, from.remaining());
         below.write(file, offset, from);
     }
 
     @Override
     public void truncate(FileId file, long size) throws IOException {
-        listener.cuts(file, size);
+        listener.beforeTruncate(file, size);
         below.truncate(file, size);
     }
 
     @Override
     public void allocate(FileId file, int mode, long offset, long length) throws IOException {
-        listener.overwrites(file, offset, length);
+        listener.beforeWrite(file, offset, length);
         below.allocate(file, mode, offset, length);
     }
 
@@ -81,31 +81,31 @@ public final class ObservedTree extends ForwardingTree {
     private void removes(Entry at) throws IOException {
         Optional<Node> node = below.lookup(at.parent(), at.name());
         if (node.isPresent()) {
-            listener.removes(at, node.get());
+            listener.beforeRemove(at, node.get());
         }
     }
 
     @Override
     public void link(FileId file, Entry at) throws IOException {
-        listener.comes(at);
+        listener.beforeCreate(at);
         below.link(file, at);
     }
 
     @Override
     public void rename(Entry from, Entry to, Operation.Rename.How how) throws IOException {
-        listener.moves(from, to, how == Operation.Rename.How.EXCHANGE);
+        listener.beforeRename(from, to, how == Operation.Rename.How.EXCHANGE);
         below.rename(from, to, how);
     }
 
     @Override
     public void setExtended(FileId file, Bytes name, Bytes value, int flags) throws IOException {
-        listener.replacesExtended(below.stat(file));
+        listener.beforeReplaceExtended(below.stat(file));
         below.setExtended(file, name, value, flags);
     }
 
     @Override
     public void removeExtended(FileId file, Bytes name) throws IOException {
-        listener.replacesExtended(below.stat(file));
+        listener.beforeReplaceExtended(below.stat(file));
         below.removeExtended(file, name);
     }
 
@@ -113,7 +113,7 @@ public final class ObservedTree extends ForwardingTree {
     public void replaceExtended(FileId file, List<Operation.ExtendedAttribute> all)
             throws IOException {
         if (differ(below.extended(file), all)) {
-            listener.replacesExtended(below.stat(file));
+            listener.beforeReplaceExtended(below.stat(file));
         }
         below.replaceExtended(file, all);
     }
@@ -126,30 +126,30 @@ public final class ObservedTree extends ForwardingTree {
     @Override
     public void setAttributes(FileId file, int mask, Attributes attributes, Moment accessed)
             throws IOException {
-        listener.changes(below.stat(file), mask, attributes);
+        listener.beforeSetAttributes(below.stat(file), mask, attributes);
         below.setAttributes(file, mask, attributes, accessed);
     }
 
     /** A file of this tree while it is open for writing. */
-    private record KeptFile(FileId id, OpenFile below, OverwriteListener listener)
+    private record ObservedFile(FileId id, OpenFile below, OverwriteListener listener)
             implements ForwardingFile {
 
         @Override
         public void write(long offset, ByteBuffer from) throws IOException {
-            listener.overwrites(id, offset, from.remaining());
+            listener.beforeWrite(id, offset, from.remaining());
             below.write(offset, from);
         }
 
         @Override
         public void truncate(long size) throws IOException {
-            listener.cuts(id, size);
+            listener.beforeTruncate(id, size);
             below.truncate(size);
         }
 
         @Override
         public void replaceExtended(List<Operation.ExtendedAttribute> all) throws IOException {
             if (differ(below.extended(), all)) {
-                listener.replacesExtended(below.stat());
+                listener.beforeReplaceExtended(below.stat());
             }
             below.replaceExtended(all);
         }
@@ -157,13 +157,13 @@ public final class ObservedTree extends ForwardingTree {
         @Override
         public void setAttributes(int mask, Attributes attributes, Moment accessed)
                 throws IOException {
-            listener.changes(below.stat(), mask, attributes);
+            listener.beforeSetAttributes(below.stat(), mask, attributes);
             below.setAttributes(mask, attributes, accessed);
         }
 
         @Override
         public void punch(long offset, long length) throws IOException {
-            listener.overwrites(id, offset, length);
+            listener.beforeWrite(id, offset, length);
             below.punch(offset, length);
         }
     }

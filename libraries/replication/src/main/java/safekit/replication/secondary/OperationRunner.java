@@ -25,10 +25,10 @@ import safekit.replication.tree.TreeAccess;
  * Carries out received operations, and answers those that need it: a comparison at once, a sync
  * when the disk has done it. The applier thread calls {@link #run}.
  *
- * @param slow where the disk is synced
+ * @param diskExecutor where the disk is synced
  * @param closed whether the process ends
  */
-record OperationRunner(TreeAccess tree, Executor slow, BooleanSupplier closed) {
+record OperationRunner(TreeAccess tree, Executor diskExecutor, BooleanSupplier closed) {
     /** The primary from which an operation came, and the session. */
     record Peer(Link link, long session) {
         void answer(Signal signal) {
@@ -58,7 +58,7 @@ record OperationRunner(TreeAccess tree, Executor slow, BooleanSupplier closed) {
         } else if (cursor.opcode() == Opcode.COPY) {
             var file = new FileId(CopyCodec.number(in, at), CopyCodec.generation(in, at));
             ByteBuffer data = in.slice(CopyCodec.data(at), CopyCodec.length(in, at));
-            applier.rest();
+            applier.closeWrittenFiles();
             applier.copy(file, CopyCodec.offset(in, at), data);
         } else {
             other(applier, peer, cursor.operation(), sequence);
@@ -70,7 +70,7 @@ record OperationRunner(TreeAccess tree, Executor slow, BooleanSupplier closed) {
         if (operation instanceof Operation.Sync(var file, boolean dataOnly)) {
             sync(peer, applier.file(file).orElse(FileId.root(0)), dataOnly, sequence);
         } else {
-            applier.rest();
+            applier.closeWrittenFiles();
             Signal answer = applier.apply(operation, sequence);
             if (answer != null) {
                 peer.answerSoon(answer);
@@ -79,7 +79,7 @@ record OperationRunner(TreeAccess tree, Executor slow, BooleanSupplier closed) {
     }
 
     private void sync(Peer peer, FileId own, boolean dataOnly, long sequence) {
-        later(
+        runAsync(
                 () -> {
                     int errno = 0;
                     try {
@@ -96,9 +96,9 @@ record OperationRunner(TreeAccess tree, Executor slow, BooleanSupplier closed) {
      * Does work on the disk on another thread, so that the applier thread continues. Does nothing
      * when the process is ending.
      */
-    void later(Runnable act) {
+    void runAsync(Runnable action) {
         try {
-            slow.execute(act);
+            diskExecutor.execute(action);
         } catch (RejectedExecutionException over) {
             Check.that(closed.getAsBoolean(), "disk acts are refused at the end only");
         }

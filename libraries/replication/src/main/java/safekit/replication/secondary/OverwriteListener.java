@@ -14,32 +14,32 @@ public interface OverwriteListener {
     OverwriteListener NONE = new OverwriteListener() {};
 
     /** These bytes of the file are about to be overwritten. */
-    default void overwrites(FileId file, long offset, long length) {}
+    default void beforeWrite(FileId file, long offset, long length) {}
 
     /** The file is about to be cut to this size. */
-    default void cuts(FileId file, long size) {}
+    default void beforeTruncate(FileId file, long size) {}
 
     /** This name is about to be removed. A directory is empty by then. */
-    default void removes(Entry at, TreeAccess.Node node) {}
+    default void beforeRemove(Entry at, TreeAccess.Node node) {}
 
     /** The file is about to get these attributes. Its content may change afterwards. */
-    default void changes(TreeAccess.Node node, int mask, Attributes wanted) {}
+    default void beforeSetAttributes(TreeAccess.Node node, int mask, Attributes wanted) {}
 
     /** The file or directory is about to get other extended attributes. */
-    default void replacesExtended(TreeAccess.Node node) {}
+    default void beforeReplaceExtended(TreeAccess.Node node) {}
 
     /** A file is about to be made, or to get one more name. Nothing has this name yet. */
-    default void comes(Entry at) {}
+    default void beforeCreate(Entry at) {}
 
     /**
      * A file is about to be renamed. Nothing has the new name, or the two files exchange their
      * names.
      */
-    default void moves(Entry from, Entry to, boolean exchanged) {}
+    default void beforeRename(Entry from, Entry to, boolean exchanged) {}
 
     /** The resync made this file. */
-    default void made(FileId file) {}
+    default void created(FileId file) {}
 
     /** The resync is complete and overwrites nothing more. */
-    default void ends() {}
+    default void resyncEnded() {}
 }

@@ -26,7 +26,7 @@ import safekit.core.replication.quarantine.Manifest;
 import safekit.core.replication.quarantine.ManifestLine;
 import safekit.replication.quarantine.QuarantineOrder;
 import safekit.replication.quarantine.QuarantineWriter;
-import safekit.replication.tree.Causes;
+import safekit.replication.tree.FailureMessages;
 import safekit.replication.tree.TreeAccess;
 
 /**
@@ -37,7 +37,7 @@ import safekit.replication.tree.TreeAccess;
  */
 public final class Quarantine implements OverwriteListener {
     /** Files up to this size are saved whole, which delays the applier thread only briefly. */
-    private static final long WHOLE = 64L << 20;
+    private static final long MAX_WHOLE_FILE_BYTES = 64L << 20;
 
     private final QuarantineOrder order;
     private final TreeAccess tree;
@@ -49,18 +49,18 @@ public final class Quarantine implements OverwriteListener {
      * The current paths of the logged names. Files that were created below them are not in the
      * logs.
      */
-    private final NamedPaths named = new NamedPaths();
+    private final SubtreeSet named = new SubtreeSet();
 
     /** For each file: whether it was below a path in {@link #named} when that was first asked. */
     private final Map<FileId, Boolean> below = new HashMap<>();
 
     private final Set<FileId> made = new HashSet<>();
-    private final Set<Entry> gone = new HashSet<>();
+    private final Set<Entry> removed = new HashSet<>();
     private final Map<FileId, Attributes> before = new HashMap<>();
     private final Map<FileId, Integer> numbers = new HashMap<>();
     private final Extents kept = new Extents();
     private @Nullable QuarantineWriter writer;
-    private boolean over;
+    private boolean finished;
     private boolean full;
 
     /**
@@ -99,15 +99,15 @@ public final class Quarantine implements OverwriteListener {
     }
 
     @Override
-    public void changes(TreeAccess.Node node, int mask, Attributes wanted) {
-        if (over || !node.regular() || made.contains(node.id())) {
+    public void beforeSetAttributes(TreeAccess.Node node, int mask, Attributes wanted) {
+        if (finished || !node.regular() || made.contains(node.id())) {
             return;
         }
         if (differ(node.attributes(), mask, wanted)) {
-            if (mine(node.id())) {
+            if (isLocallyChanged(node.id())) {
                 before.putIfAbsent(node.id(), node.attributes());
             } else if (own.containsAttributes(node.id())) {
-                attempt(() -> keepAttributes(node));
+                attempt(() -> saveAttributes(node));
             }
         }
     }
@@ -122,24 +122,24 @@ public final class Quarantine implements OverwriteListener {
     }
 
     @Override
-    public void replacesExtended(TreeAccess.Node node) {
-        boolean ours = mine(node.id()) || own.containsAttributes(node.id());
+    public void beforeReplaceExtended(TreeAccess.Node node) {
+        boolean ours = isLocallyChanged(node.id()) || own.containsAttributes(node.id());
         if (ours && !made.contains(node.id())) {
-            attempt(() -> keepAttributes(node));
-            attempt(() -> keep(node.id(), 0, 0));
+            attempt(() -> saveAttributes(node));
+            attempt(() -> saveRange(node.id(), 0, 0));
         }
     }
 
     /** Notes a name that this node had removed and that comes back now. */
     @Override
-    public void comes(Entry at) {
-        if (!own.everything() && own.contains(at) && !gone.contains(at)) {
+    public void beforeCreate(Entry at) {
+        if (!own.everything() && own.contains(at) && !removed.contains(at)) {
             attempt(() -> open().append(path(at).stream().map(ManifestNames::removed).toList()));
         }
     }
 
     @Override
-    public void moves(Entry from, Entry to, boolean exchanged) {
+    public void beforeRename(Entry from, Entry to, boolean exchanged) {
         attempt(
                 () -> {
                     Optional<Path> left = path(from);
@@ -151,47 +151,47 @@ public final class Quarantine implements OverwriteListener {
     }
 
     @Override
-    public void made(FileId file) {
+    public void created(FileId file) {
         made.add(file);
     }
 
     @Override
-    public void overwrites(FileId file, long offset, long length) {
-        if (mine(file)) {
-            attempt(() -> keep(file, offset, length));
+    public void beforeWrite(FileId file, long offset, long length) {
+        if (isLocallyChanged(file)) {
+            attempt(() -> saveRange(file, offset, length));
         }
     }
 
     @Override
-    public void cuts(FileId file, long size) {
-        if (mine(file)) {
-            attempt(() -> keep(file, size, Long.MAX_VALUE - size));
+    public void beforeTruncate(FileId file, long size) {
+        if (isLocallyChanged(file)) {
+            attempt(() -> saveRange(file, size, Long.MAX_VALUE - size));
         }
     }
 
     @Override
-    public void removes(Entry at, TreeAccess.Node node) {
-        gone.add(at);
+    public void beforeRemove(Entry at, TreeAccess.Node node) {
+        removed.add(at);
         boolean last = node.directory() || node.links() == 1;
         if (last && !made.contains(node.id())) {
-            attempt(() -> keepRemoved(at, node));
+            attempt(() -> saveRemoved(at, node));
         }
     }
 
     @Override
-    public void ends() {
+    public void resyncEnded() {
         attempt(this::complete);
     }
 
     /** Whether this node may have changed the content of the file by itself. */
-    private boolean mine(FileId file) {
-        if (over || made.contains(file)) {
+    private boolean isLocallyChanged(FileId file) {
+        if (finished || made.contains(file)) {
             return false;
         }
-        return own.everything() || changed.contains(file) || below(file);
+        return own.everything() || changed.contains(file) || isBelowLoggedName(file);
     }
 
-    private boolean below(FileId file) {
+    private boolean isBelowLoggedName(FileId file) {
         Boolean known = below.get(file);
         if (known == null) {
             attempt(() -> below.put(file, tree.path(file).filter(named::contains).isPresent()));
@@ -200,23 +200,23 @@ public final class Quarantine implements OverwriteListener {
         return known;
     }
 
-    private interface Act {
+    private interface Action {
         void run() throws IOException;
     }
 
-    private void attempt(Act act) {
-        if (over) {
+    private void attempt(Action action) {
+        if (finished) {
             return;
         }
         try {
-            act.run();
+            action.run();
         } catch (IOException broken) {
-            over = true;
-            tell(Message.QUARANTINE_FAILED.line(name(), Causes.reason(broken)));
+            finished = true;
+            log(Message.QUARANTINE_FAILED.line(name(), FailureMessages.reason(broken)));
         }
     }
 
-    private void tell(LogLine line) {
+    private void log(LogLine line) {
         order.tell().accept(line);
     }
 
@@ -225,29 +225,29 @@ public final class Quarantine implements OverwriteListener {
     }
 
     private void complete() throws IOException {
-        over = true;
+        finished = true;
         QuarantineWriter to = writer;
         if (to != null) {
             to.append(List.of(new ManifestLine.Complete()));
             Manifest all = to.manifest();
-            tell(Message.QUARANTINE_ENDED.line(to.id(), all.bytes(), all.kept().size(), to.id()));
+            log(Message.QUARANTINE_ENDED.line(to.id(), all.bytes(), all.kept().size(), to.id()));
         }
     }
 
     // ---- what is kept
 
-    private void keep(FileId file, long offset, long length) throws IOException {
+    private void saveRange(FileId file, long offset, long length) throws IOException {
         Optional<TreeAccess.Node> node = tree.find(file);
         if (node.isPresent() && node.get().regular()) {
             Optional<Path> path = tree.path(file);
             if (path.isPresent() && ManifestNames.text(path.get()).equals(Image.FILE)) {
-                keepImage(new Version(node.get(), path.get()));
+                saveImage(new Version(node.get(), path.get()));
             } else if (path.isPresent()) {
-                boolean all = node.get().size() <= WHOLE;
+                boolean all = node.get().size() <= MAX_WHOLE_FILE_BYTES;
                 long from = all ? 0 : offset;
                 long size = node.get().size();
                 long to = all ? size : Math.min(size, offset + length);
-                extents(new Version(node.get(), path.get()), from, to, all);
+                saveExtents(new Version(node.get(), path.get()), from, to, all);
             }
         }
     }
@@ -256,7 +256,7 @@ public final class Quarantine implements OverwriteListener {
      * Parts of an image cannot be mounted, so all of it is saved, except for holes. The last extent
      * is always saved, and so marks the end for a resync that was interrupted.
      */
-    private void keepImage(Version of) throws IOException {
+    private void saveImage(Version of) throws IOException {
         FileId file = of.node.id();
         int number = number(of);
         long last =
@@ -271,46 +271,48 @@ public final class Quarantine implements OverwriteListener {
             for (long next = image.data(0) / extentSize;
                     next < last;
                     next = image.data((next + 1) * extentSize) / extentSize) {
-                extent(of, next);
+                saveExtent(of, next);
             }
         }
-        extent(of, last);
+        saveExtent(of, last);
     }
 
-    private void keepAttributes(TreeAccess.Node node) throws IOException {
+    private void saveAttributes(TreeAccess.Node node) throws IOException {
         Optional<Path> path = tree.path(node.id());
         if (path.isPresent()) {
             int _ = number(new Version(node, path.get()));
         }
     }
 
-    private void keepRemoved(Entry at, TreeAccess.Node node) throws IOException {
+    private void saveRemoved(Entry at, TreeAccess.Node node) throws IOException {
         Optional<Path> path = path(at);
-        if (path.isPresent() && (named.contains(path.get()) || mine(node.id()))) {
+        if (path.isPresent() && (named.contains(path.get()) || isLocallyChanged(node.id()))) {
             var version = new Version(node, path.get());
-            boolean all = named.contains(path.get()) || node.size() <= WHOLE;
+            boolean all = named.contains(path.get()) || node.size() <= MAX_WHOLE_FILE_BYTES;
             if (node.size() == 0) {
                 int _ = number(version);
             }
-            extents(version, 0, node.size(), all);
+            saveExtents(version, 0, node.size(), all);
         }
     }
 
     /** A file as it is now, and its path. */
     private record Version(TreeAccess.Node node, Path path) {}
 
-    private void extents(Version of, long from, long to, boolean all) throws IOException {
+    private void saveExtents(Version of, long from, long to, boolean all) throws IOException {
         FileId file = of.node.id();
         for (long extent = from / extentSize; extent * extentSize < to; extent++) {
             boolean wanted =
-                    all || below(file) || own.contains(file.number(), file.generation(), extent);
+                    all
+                            || isBelowLoggedName(file)
+                            || own.contains(file.number(), file.generation(), extent);
             if (wanted && !kept.contains(file.number(), file.generation(), extent)) {
-                extent(of, extent);
+                saveExtent(of, extent);
             }
         }
     }
 
-    private void extent(Version of, long extent) throws IOException {
+    private void saveExtent(Version of, long extent) throws IOException {
         FileId file = of.node.id();
         long offset = extent * extentSize;
         int length = (int) Math.min(extentSize, of.node.size() - offset);
@@ -323,7 +325,9 @@ public final class Quarantine implements OverwriteListener {
         if (bytes == null) {
             to.append(List.of(new ManifestLine.Lost(number, offset, length)));
         } else {
-            to.keep(bytes, List.of(new ManifestLine.Zone(number, offset, length, to.at())));
+            to.save(
+                    bytes,
+                    List.of(new ManifestLine.Zone(number, offset, length, to.contentPosition())));
         }
         kept.add(file.number(), file.generation(), extent);
     }
@@ -338,7 +342,7 @@ public final class Quarantine implements OverwriteListener {
         if (!to.hasRoomFor(length)) {
             if (!full) {
                 full = true;
-                tell(Message.QUARANTINE_FULL.line(to.id(), to.size(), ManifestNames.text(of.path)));
+                log(Message.QUARANTINE_FULL.line(to.id(), to.size(), ManifestNames.text(of.path)));
             }
             return null;
         }
@@ -348,8 +352,8 @@ public final class Quarantine implements OverwriteListener {
             return bytes.position(0).limit(length);
         } catch (IOException broken) { // Only this file is lost; the others are still saved.
             if (to.manifest().lost(number).isEmpty()) {
-                String why = Causes.reason(broken);
-                tell(Message.QUARANTINE_UNREADABLE.line(to.id(), ManifestNames.text(of.path), why));
+                String why = FailureMessages.reason(broken);
+                log(Message.QUARANTINE_UNREADABLE.line(to.id(), ManifestNames.text(of.path), why));
             }
             return null;
         }
@@ -366,12 +370,12 @@ public final class Quarantine implements OverwriteListener {
         TreeAccess.Node node = of.node;
         Attributes attributes = before.getOrDefault(node.id(), node.attributes());
         Bytes target = node.symlink() ? tree.target(node.id()) : Bytes.NONE;
-        var facts = new ArrayList<ManifestLine>();
-        facts.add(ManifestNames.kept(number, node, attributes, of.path, target));
+        var lines = new ArrayList<ManifestLine>();
+        lines.add(ManifestNames.kept(number, node, attributes, of.path, target));
         for (Operation.ExtendedAttribute one : tree.extended(node.id())) {
-            facts.add(new ManifestLine.Extended(number, one.name(), one.value()));
+            lines.add(new ManifestLine.Extended(number, one.name(), one.value()));
         }
-        to.append(facts);
+        to.append(lines);
         numbers.put(node.id(), number);
         return number;
     }
@@ -385,15 +389,15 @@ public final class Quarantine implements OverwriteListener {
             writer = to;
             for (ManifestLine.Kept one : to.manifest().kept().values()) {
                 numbers.put(one.file(), one.number());
-                to.manifest().zones(one.number()).forEach(zone -> known(one, zone.offset()));
-                to.manifest().lost(one.number()).forEach(lost -> known(one, lost.offset()));
+                to.manifest().zones(one.number()).forEach(zone -> markSaved(one, zone.offset()));
+                to.manifest().lost(one.number()).forEach(lost -> markSaved(one, lost.offset()));
             }
-            tell(Message.QUARANTINE_BEGUN.line(to.id()));
+            log(Message.QUARANTINE_BEGUN.line(to.id()));
         }
         return to;
     }
 
-    private void known(ManifestLine.Kept one, long offset) {
+    private void markSaved(ManifestLine.Kept one, long offset) {
         kept.add(one.file().number(), one.file().generation(), offset / extentSize);
     }
 }

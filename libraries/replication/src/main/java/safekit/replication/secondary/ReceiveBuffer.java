@@ -2,14 +2,14 @@ package safekit.replication.secondary;
 
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
-import safekit.replication.stream.Buffers;
+import safekit.replication.stream.BufferPool;
 
 /**
  * Holds the data of frames that wait to be applied. Many small frames share a buffer, which is used
  * again when all of them are applied. Guarded by the lock of the secondary.
  */
 final class ReceiveBuffer {
-    private static final int KEPT = 4 << 20;
+    private static final int POOL_BYTES = 4 << 20;
 
     /** A buffer, and how many of its frames still wait. */
     static final class Slab {
@@ -25,17 +25,19 @@ final class ReceiveBuffer {
         }
     }
 
-    private final Buffers buffers = new Buffers(KEPT);
+    private final BufferPool buffers = new BufferPool(POOL_BYTES);
     private @Nullable Slab filling;
 
-    /** Copies a frame's payload to the end of the slab that is returned; {@link #done} frees it. */
-    Slab keep(ByteBuffer frames, int from, int to) {
+    /**
+     * Copies a frame's payload to the end of the slab that is returned; {@link #release} frees it.
+     */
+    Slab store(ByteBuffer frames, int from, int to) {
         Slab slab = filling;
         if (slab == null || slab.bytes.remaining() < to - from) {
             if (slab != null && slab.waiting == 0) {
-                buffers.give(slab.bytes);
+                buffers.release(slab.bytes);
             }
-            slab = new Slab(buffers.take(to - from));
+            slab = new Slab(buffers.acquire(to - from));
             filling = slab;
         }
         ByteBuffer bytes = slab.bytes;
@@ -46,7 +48,7 @@ final class ReceiveBuffer {
     }
 
     /** Called when nobody needs a frame in this buffer any more. */
-    void done(Slab slab) {
+    void release(Slab slab) {
         slab.waiting--;
         if (slab.waiting > 0) {
             return;
@@ -54,7 +56,7 @@ final class ReceiveBuffer {
         if (slab == filling) {
             slab.bytes.clear();
         } else {
-            buffers.give(slab.bytes);
+            buffers.release(slab.bytes);
         }
     }
 }

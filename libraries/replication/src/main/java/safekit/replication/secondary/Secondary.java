@@ -27,7 +27,7 @@ import safekit.replication.settings.FrozenFiles;
 import safekit.replication.settings.Report;
 import safekit.replication.stream.Connection;
 import safekit.replication.stream.Link;
-import safekit.replication.tree.Causes;
+import safekit.replication.tree.FailureMessages;
 import safekit.replication.tree.TreeAccess;
 
 /**
@@ -47,16 +47,16 @@ public final class Secondary {
 
     private static final String ROLE_CHANGED = "this node has left its role as secondary";
     private static final long IDLE_NANOS = 1_000_000_000;
-    private static final Duration HANGS = Duration.ofSeconds(10);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     private final TreeAccess tree;
-    private final Causes causes;
-    private final Confirmations confirmations;
+    private final FailureMessages failureMessages;
+    private final Acknowledger acknowledger;
     private final OperationRunner runner;
     private final Report report;
     private final Consumer<String> failure;
-    private final CheckpointHeld held;
-    private final FoundDifferences verification;
+    private final CheckpointListener held;
+    private final VerificationResults verification;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Backlog backlog = new Backlog();
@@ -68,9 +68,9 @@ public final class Secondary {
 
     /**
      * Whether the session ended after an operation had failed, perhaps before the state machine
-     * knew of the failure. {@link #settled} then reports it.
+     * knew of the failure. {@link #awaitApplied} then reports it.
      */
-    private boolean untold;
+    private boolean failureUnreported;
 
     /** Whether confirmed operations could not be applied after their session was over. */
     private boolean lost;
@@ -79,16 +79,16 @@ public final class Secondary {
     private final Map<Long, QueuedFrame> unconfirmed = new HashMap<>();
 
     private volatile boolean closed;
-    private final Thread applies;
+    private final Thread applierThread;
     private QueuedFrame.@Nullable Session session;
     private volatile @Nullable Freeze freeze;
 
     /**
      * Starts the thread that applies operations to this tree.
      *
-     * @param causes says why something failed
+     * @param failureMessages says why something failed
      * @param onReceipt {@code async="second"} when the process began
-     * @param slow where the disk is synced
+     * @param diskExecutor where the disk is synced
      * @param report called when a resync is applied, and of each file that it copies
      * @param failure called once when something cannot be applied
      * @param held called when a checkpoint is on the disk; {@link #confirm} answers the primary
@@ -96,26 +96,26 @@ public final class Secondary {
      */
     public Secondary(
             TreeAccess tree,
-            Causes causes,
+            FailureMessages failureMessages,
             boolean onReceipt,
-            Executor slow,
+            Executor diskExecutor,
             Report report,
             Consumer<String> failure,
-            CheckpointHeld held,
-            FoundDifferences verification) {
+            CheckpointListener held,
+            VerificationResults verification) {
         this.tree = tree;
-        this.causes = causes;
-        this.confirmations = new Confirmations(onReceipt);
-        this.runner = new OperationRunner(tree, slow, () -> closed);
+        this.failureMessages = failureMessages;
+        this.acknowledger = new Acknowledger(onReceipt);
+        this.runner = new OperationRunner(tree, diskExecutor, () -> closed);
         this.report = report;
         this.failure = failure;
         this.held = held;
         this.verification = verification;
-        applies = Threads.start("replication applies", this::work);
+        applierThread = Threads.start("replication applies", this::work);
     }
 
     /** Tells the user of a file that is copied, with {@code reidetail}. */
-    private void tellCopied(FileId file) {
+    private void reportCopied(FileId file) {
         if (!report.detailed()) {
             return;
         }
@@ -130,19 +130,19 @@ public final class Secondary {
      * Begins to take operations of this session. During a resync the listener is notified what is
      * overwritten.
      */
-    public void begin(long id, boolean mixture, OverwriteListener listener) {
+    public void begin(long id, boolean resync, OverwriteListener listener) {
         locked(
                 () -> {
                     failed = false;
                     unconfirmed.clear();
-                    untold &=
-                            !mixture; // It is in the primary's activity log, so the resync copies
-                                      // it.
-                    lost &= !mixture;
+                    failureUnreported &=
+                            !resync; // It is in the primary's activity log, so the resync copies
+                    // it.
+                    lost &= !resync;
                     abortFreeze(ROLE_CHANGED);
-                    confirmations.begin();
+                    acknowledger.begin();
                     var applier =
-                            new Applier(tree, mixture, listener, this::tellCopied, verification);
+                            new Applier(tree, resync, listener, this::reportCopied, verification);
                     session = new QueuedFrame.Session(id, new Receiver(id), applier);
                 });
     }
@@ -155,9 +155,9 @@ public final class Secondary {
         locked(
                 () -> {
                     abortFreeze(ROLE_CHANGED);
-                    untold |= failed;
+                    failureUnreported |= failed;
                     failed = false;
-                    rest();
+                    queueCloseFiles();
                     session = null;
                 });
     }
@@ -166,7 +166,7 @@ public final class Secondary {
      * Queues an item after everything received that sets the modification times of the written
      * files and closes them. The caller holds the lock.
      */
-    private void rest() {
+    private void queueCloseFiles() {
         QueuedFrame.Session now = session;
         if (now != null) {
             backlog.add(new QueuedFrame(now, null, 0, null, 0, 0, false, 0));
@@ -178,22 +178,22 @@ public final class Secondary {
     public void close() {
         locked(() -> closed = true);
         abortFreeze(ROLE_CHANGED);
-        Interrupts.run(() -> applies.join(HANGS));
+        Interrupts.run(() -> applierThread.join(CLOSE_TIMEOUT));
     }
 
     /**
      * Waits until everything is applied that was received before this call. After a failure it
      * waits until the state machine has ended the session. A failure is returned once.
      */
-    public Outcome settled(long patienceNanos) {
+    public Outcome awaitApplied(long timeoutNanos) {
         lock.lock();
         try {
             abortFreeze(ROLE_CHANGED);
             while (isFrozen() && !closed) {
                 changed.awaitUninterruptibly();
             }
-            long left = patienceNanos;
-            rest();
+            long left = timeoutNanos;
+            queueCloseFiles();
             long end = backlog.end();
             while (!closed && !lost && (failed || !backlog.passed(end))) {
                 if (!failed) {
@@ -204,8 +204,8 @@ public final class Secondary {
                     return Outcome.LOST;
                 }
             }
-            boolean whole = !lost && !untold;
-            untold = false;
+            boolean whole = !lost && !failureUnreported;
+            failureUnreported = false;
             return closed ? Outcome.CLOSED : whole ? Outcome.APPLIED : Outcome.LOST;
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
@@ -235,7 +235,7 @@ public final class Secondary {
             if (now == null || !accepts(now)) {
                 throw new IOException(ROLE_CHANGED);
             }
-            if (!confirmations.onReceipt()) {
+            if (!acknowledger.onReceipt()) {
                 throw new IOException(
                         "with async=\"none\", each change must be written to the secondary's files at once. Set async=\"second\" in <rfs>, and restart the module on the secondary");
             }
@@ -267,7 +267,10 @@ public final class Secondary {
         }
     }
 
-    /** The backlog as a freeze sees it. It never passes an item that {@link #rest} has queued. */
+    /**
+     * The backlog as a freeze sees it. It never passes an item that {@link #queueCloseFiles} has
+     * queued.
+     */
     private final class SessionFrames implements Freeze.Frames {
         private final QueuedFrame.Session frozen;
 
@@ -308,7 +311,7 @@ public final class Secondary {
 
     /** Takes a frame that has arrived. Waits while too much is to be applied. */
     public void frame(Link link, Connection.Frame frame) throws Refused {
-        if (backlog.crowded()) {
+        if (backlog.isFull()) {
             caughtUp(link); // Acknowledge the earlier frames before blocking.
         }
         lock.lock();
@@ -327,11 +330,11 @@ public final class Secondary {
                 }
                 case ASYNC -> {
                     if (frame.signal() instanceof Signal.Async(boolean receipt)) {
-                        confirmations.asked(receipt);
+                        acknowledger.setOnReceipt(receipt);
                         if (!receipt) {
                             abortFreeze("async was changed to none");
                         }
-                        confirmations.acknowledge(link, now.id(), now.receiver());
+                        acknowledger.acknowledge(link, now.id(), now.receiver());
                         link.wake();
                     }
                 }
@@ -347,7 +350,7 @@ public final class Secondary {
      * applied.
      */
     public void caughtUp(Link link) {
-        if (confirmations.onReceipt() && acknowledge(link)) {
+        if (acknowledger.onReceipt() && acknowledge(link)) {
             link.flush();
         }
         locked(() -> {});
@@ -360,7 +363,7 @@ public final class Secondary {
 
     private void operations(QueuedFrame.Session now, Link link, FrameReader frame, ByteBuffer bytes)
             throws Refused {
-        while (backlog.crowded() && accepts(now)) {
+        while (backlog.isFull() && accepts(now)) {
             changed.awaitUninterruptibly();
         }
         if (!accepts(now)) {
@@ -382,10 +385,10 @@ public final class Secondary {
         lock.lock();
         try {
             QueuedFrame.Session now = session;
-            if (now == null || failed || !confirmations.due(now.receiver())) {
+            if (now == null || failed || !acknowledger.isDue(now.receiver())) {
                 return false;
             }
-            confirmations.acknowledge(link, now.id(), now.receiver());
+            acknowledger.acknowledge(link, now.id(), now.receiver());
             return true;
         } finally {
             lock.unlock();
@@ -411,7 +414,7 @@ public final class Secondary {
                 work(item, item.link());
             } catch (IOException | Refused broken) {
                 item.session().applier().abandon();
-                fail(item.session(), causes.of(broken));
+                fail(item.session(), failureMessages.of(broken));
             }
             item = next(item);
         }
@@ -423,17 +426,17 @@ public final class Secondary {
             return;
         }
         if (link == null) {
-            item.session().applier().rest();
+            item.session().applier().closeWrittenFiles();
             return;
         }
         if (item.checkpoint() > 0) {
-            reached(item);
+            checkpointReached(item);
         } else {
             apply(item, Objects.requireNonNull(item.slab()).bytes());
             link.flush();
         }
         // Also after a checkpoint, because the acknowledgement before it was deferred.
-        if (!confirmations.onReceipt() && acknowledgeApplied(item, link)) {
+        if (!acknowledger.onReceipt() && acknowledgeApplied(item, link)) {
             link.flush();
         }
     }
@@ -445,7 +448,7 @@ public final class Secondary {
             if (before != null) {
                 backlog.done(before);
                 changed.signalAll();
-                restWhenIdle(before.link() != null);
+                closeFilesWhenIdle(before.link() != null);
             }
             while (backlog.isEmpty() && !closed) {
                 changed.awaitUninterruptibly();
@@ -457,14 +460,14 @@ public final class Secondary {
     }
 
     /** Closes the written files when nothing follows for a while. The caller holds the lock. */
-    private void restWhenIdle(boolean done) {
+    private void closeFilesWhenIdle(boolean done) {
         try {
             long left = done ? IDLE_NANOS : 0;
             while (left > 0 && backlog.isEmpty() && !closed) {
                 left = changed.awaitNanos(left);
             }
             if (done && backlog.isEmpty()) {
-                rest();
+                queueCloseFiles();
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
@@ -477,16 +480,16 @@ public final class Secondary {
      */
     private void fail(QueuedFrame.Session of, String why) {
         abortFreeze(why);
-        var matters = new boolean[1];
+        var mustReport = new boolean[1];
         locked(
                 () -> {
                     backlog.drop(of);
                     boolean current = of.equals(session);
-                    matters[0] = current || !of.applier().lenient();
+                    mustReport[0] = current || !of.applier().isResyncing();
                     failed |= current;
-                    lost |= !current && matters[0];
+                    lost |= !current && mustReport[0];
                 });
-        if (matters[0]) {
+        if (mustReport[0]) {
             failure.accept(why);
         }
     }
@@ -504,9 +507,9 @@ public final class Secondary {
         }
     }
 
-    private void applied(QueuedFrame item, long behind) {
+    private void applied(QueuedFrame item, long endSequence) {
         Receiver receiver = item.session().receiver();
-        locked(() -> LongStream.range(item.sequence(), behind).forEach(receiver::applied));
+        locked(() -> LongStream.range(item.sequence(), endSequence).forEach(receiver::applied));
     }
 
     /**
@@ -516,8 +519,8 @@ public final class Secondary {
     private boolean acknowledgeApplied(QueuedFrame item, Link link) {
         lock.lock();
         try {
-            boolean much = confirmations.much(item.session().receiver());
-            boolean now = item.session().equals(session) && (much || !backlog.frameFollows());
+            boolean batchFull = acknowledger.isBatchFull(item.session().receiver());
+            boolean now = item.session().equals(session) && (batchFull || !backlog.frameFollows());
             return now && acknowledge(link);
         } finally {
             lock.unlock();
@@ -525,20 +528,20 @@ public final class Secondary {
     }
 
     /** Is notified of a checkpoint that is on the disk. */
-    public interface CheckpointHeld {
-        void told(long session, long number);
+    public interface CheckpointListener {
+        void accept(long session, long number);
     }
 
     /**
      * Called when the state machine has noted the checkpoint. The primary may then forget what came
      * before.
      */
-    public void confirm(long ofSession, long number) {
+    public void confirm(long sessionId, long number) {
         var reached = new ArrayList<QueuedFrame>();
         locked(
                 () -> {
                     QueuedFrame item = unconfirmed.remove(number);
-                    if (item != null && item.session().id() == ofSession) {
+                    if (item != null && item.session().id() == sessionId) {
                         reached.add(item);
                     }
                 });
@@ -551,12 +554,12 @@ public final class Secondary {
      * Called when everything before a checkpoint is applied. Syncs the disk, and then tells the
      * state machine.
      */
-    private void reached(QueuedFrame item) throws IOException {
-        item.session().applier().rest();
-        if (item.checkpoint() > 1 && item.session().applier().lenient()) {
-            report.received(item.session().applier().strict());
+    private void checkpointReached(QueuedFrame item) throws IOException {
+        item.session().applier().closeWrittenFiles();
+        if (item.checkpoint() > 1 && item.session().applier().isResyncing()) {
+            report.received(item.session().applier().endResync());
         }
-        runner.later(
+        runner.runAsync(
                 () -> {
                     try {
                         tree.syncAll();
@@ -565,9 +568,9 @@ public final class Secondary {
                                     item.session().receiver().synced(item.checkpoint());
                                     unconfirmed.put(item.checkpoint(), item);
                                 });
-                        held.told(item.session().id(), item.checkpoint());
+                        held.accept(item.session().id(), item.checkpoint());
                     } catch (IOException error) {
-                        fail(item.session(), causes.of(error));
+                        fail(item.session(), failureMessages.of(error));
                     }
                 });
     }

@@ -16,9 +16,9 @@ import safekit.core.replication.Operation;
 import safekit.core.replication.Path;
 import safekit.replication.resync.ZoneDigests;
 import safekit.replication.settings.Verification;
-import safekit.replication.tree.Causes;
+import safekit.replication.tree.DirectoryCursor;
+import safekit.replication.tree.FailureMessages;
 import safekit.replication.tree.HandleTree;
-import safekit.replication.tree.OwnNames;
 import safekit.replication.tree.TreeAccess;
 
 /**
@@ -27,22 +27,22 @@ import safekit.replication.tree.TreeAccess;
  * thread.
  */
 final class TreeComparison {
-    private static final int AHEAD = 16_384;
+    private static final int NAMES_PER_PAGE = 16_384;
 
     private final TreeAccess tree;
-    private final Applier live;
-    private final FoundDifferences report;
+    private final Applier applier;
+    private final VerificationResults report;
     private final ZoneDigests zones = new ZoneDigests();
 
-    TreeComparison(TreeAccess tree, Applier live, FoundDifferences report) {
+    TreeComparison(TreeAccess tree, Applier applier, VerificationResults report) {
         this.tree = tree;
-        this.live = live;
+        this.applier = applier;
         this.report = report;
     }
 
     /** Compares the names of a directory with the primary's. Bit 0 is set when they differ. */
     BitSet names(Operation.VerifyNames v) {
-        return tried(() -> compareNames(v), v.directory(), Optional.empty(), v.again());
+        return tryCompare(() -> compareNames(v), v.directory(), Optional.empty(), v.again());
     }
 
     /**
@@ -53,7 +53,7 @@ final class TreeComparison {
         if (!v.again() && v.name().isPresent()) {
             report.compared(v.offset() == 0 ? 1 : 0, length(v));
         }
-        return tried(() -> compareFile(v), v.directory(), v.name(), v.again());
+        return tryCompare(() -> compareFile(v), v.directory(), v.name(), v.again());
     }
 
     private interface Comparison {
@@ -63,13 +63,13 @@ final class TreeComparison {
     /**
      * Runs a comparison. If that fails, it counts as a difference, and the replication continues.
      */
-    private BitSet tried(
+    private BitSet tryCompare(
             Comparison comparison, FileId sendersDirectory, Optional<Name> name, boolean again) {
         try {
             return comparison.differing();
         } catch (IOException | RuntimeException | Error failed) {
             if (again) {
-                String why = "cannot be compared: " + Causes.reason(failed);
+                String why = "cannot be compared: " + FailureMessages.reason(failed);
                 report(sendersDirectory, name, why);
             }
             var differs = new BitSet();
@@ -80,31 +80,31 @@ final class TreeComparison {
 
     private void report(FileId sendersDirectory, Optional<Name> name, String what) {
         try {
-            found(live.directory(sendersDirectory), name, what);
+            reportDifference(applier.directory(sendersDirectory), name, what);
         } catch (IOException unknown) {
             int root = HandleTree.directory(sendersDirectory);
             String last = name.map(each -> "/.../" + each).orElse("");
-            report.differs(new Verification.Difference(root, last, what));
+            report.add(new Verification.Difference(root, last, what));
         }
     }
 
     private BitSet compareNames(Operation.VerifyNames v) throws IOException {
-        FileId directory = live.directory(v.directory());
+        FileId directory = applier.directory(v.directory());
         var missing = new TreeSet<Name>(v.names());
         var extra = new ArrayList<Name>();
-        var ours = new OwnNames(tree, directory, AHEAD, v.from().orElse(null));
+        var ours = new DirectoryCursor(tree, directory, NAMES_PER_PAGE, v.from().orElse(null));
         Name to = v.to().orElse(null);
-        for (Name name = ours.upTo(to); name != null; name = ours.upTo(to)) {
+        for (Name name = ours.nextUpTo(to); name != null; name = ours.nextUpTo(to)) {
             if (!missing.remove(name)) {
                 extra.add(name);
             }
         }
         if (v.again()) {
             for (Name name : missing) {
-                found(directory, Optional.of(name), "is missing here");
+                reportDifference(directory, Optional.of(name), "is missing here");
             }
             for (Name name : extra) {
-                found(directory, Optional.of(name), "is here only");
+                reportDifference(directory, Optional.of(name), "is here only");
             }
         }
         var differs = new BitSet();
@@ -113,7 +113,7 @@ final class TreeComparison {
     }
 
     private BitSet compareFile(Operation.VerifyFile v) throws IOException {
-        FileId directory = live.directory(v.directory());
+        FileId directory = applier.directory(v.directory());
         Optional<TreeAccess.Node> node =
                 v.name().isPresent()
                         ? tree.lookup(directory, v.name().get())
@@ -136,7 +136,7 @@ final class TreeComparison {
         }
         differs.set(0, !what.isEmpty());
         if (v.again() && !what.isEmpty()) {
-            found(directory, v.name(), String.join(", ", what));
+            reportDifference(directory, v.name(), String.join(", ", what));
         }
         return differs;
     }
@@ -181,14 +181,15 @@ final class TreeComparison {
         }
     }
 
-    private void found(FileId directory, Optional<Name> name, String what) throws IOException {
+    private void reportDifference(FileId directory, Optional<Name> name, String what)
+            throws IOException {
         Optional<Path> above = tree.path(directory);
-        var way = new StringBuilder();
+        var relativePath = new StringBuilder();
         if (above.isPresent()) {
-            above.get().names().forEach(each -> way.append('/').append(each));
+            above.get().names().forEach(each -> relativePath.append('/').append(each));
         }
-        name.ifPresent(each -> way.append('/').append(each));
+        name.ifPresent(each -> relativePath.append('/').append(each));
         int root = HandleTree.directory(directory);
-        report.differs(new Verification.Difference(root, way.toString(), what));
+        report.add(new Verification.Difference(root, relativePath.toString(), what));
     }
 }

@@ -27,10 +27,10 @@ import safekit.replication.tree.TreeAccess;
  */
 public final class UnlockedTree extends ForwardingTree {
     /** At most this many files are reported to {@link #found}. */
-    private static final int MOST_TOLD = 100;
+    private static final int MAX_REPORTED = 100;
 
     private final BiConsumer<FileId, Integer> found;
-    private final Set<FileId> told = new HashSet<>();
+    private final Set<FileId> reported = new HashSet<>();
 
     /**
      * @param found called once for each file whose flags forbid a change, with these flags
@@ -44,18 +44,18 @@ public final class UnlockedTree extends ForwardingTree {
         T make() throws IOException;
     }
 
-    private interface Act {
+    private interface Action {
         void run() throws IOException;
     }
 
-    private void change(Act act, FileId file) throws IOException {
-        change(act, List.of(file), List.of());
+    private void change(Action action, FileId file) throws IOException {
+        change(action, List.of(file), List.of());
     }
 
-    private void change(Act act, List<FileId> files, List<Entry> names) throws IOException {
+    private void change(Action action, List<FileId> files, List<Entry> names) throws IOException {
         changed(
                 () -> {
-                    act.run();
+                    action.run();
                     return this;
                 },
                 files,
@@ -98,7 +98,7 @@ public final class UnlockedTree extends ForwardingTree {
                 unlocked.close();
             } else {
                 lifted.add(unlocked);
-                if (told.size() < MOST_TOLD && told.add(file)) {
+                if (reported.size() < MAX_REPORTED && reported.add(file)) {
                     found.accept(file, unlocked.flags());
                 }
             }

@@ -17,7 +17,7 @@ import safekit.replication.tree.TreeAccess;
  * commit of the journal. Used by the applier thread.
  */
 final class WrittenFiles {
-    private static final int MOST = 32;
+    private static final int MAX_OPEN_FILES = 32;
 
     private final Map<FileId, Written> files = new HashMap<>();
 
@@ -29,7 +29,7 @@ final class WrittenFiles {
             this.file = file;
         }
 
-        void rest() throws IOException {
+        void closeAll() throws IOException {
             try (file) {
                 var attributes = new Attributes(0, 0, 0, at, at);
                 file.setAttributes(Operation.Mask.MODIFIED, attributes, at);
@@ -49,8 +49,8 @@ final class WrittenFiles {
 
     /** Adds a file that was just opened. A write follows. */
     void open(FileId id, TreeAccess.OpenFile file) throws IOException {
-        if (files.size() == MOST) {
-            rest();
+        if (files.size() == MAX_OPEN_FILES) {
+            closeAll();
         }
         files.put(id, new Written(file));
     }
@@ -62,11 +62,11 @@ final class WrittenFiles {
     }
 
     /** Sets the modification times of all open files, and closes them. */
-    void rest() throws IOException {
+    void closeAll() throws IOException {
         for (Iterator<Written> each = files.values().iterator(); each.hasNext(); ) {
             Written written = each.next();
             each.remove();
-            written.rest();
+            written.closeAll();
         }
     }
 }

@@ -28,7 +28,7 @@ public final class Exclusions {
     static final Name KEPT = Name.of(".safekit-kept");
 
     private final List<byte[]> paths = new ArrayList<>();
-    private final List<PosixExpression> leftOut = new ArrayList<>();
+    private final List<PosixExpression> excluded = new ArrayList<>();
     private final List<PosixExpression> only = new ArrayList<>();
 
     private Exclusions() {}
@@ -49,7 +49,7 @@ public final class Exclusions {
                         all.paths.add(path.getBytes(StandardCharsets.UTF_8));
                 case ExcludedPattern(String expression, boolean inverted, var source) -> {
                     try {
-                        (inverted ? all.only : all.leftOut)
+                        (inverted ? all.only : all.excluded)
                                 .add(PosixExpression.compile(expression));
                     } catch (BadExpression bad) {
                         throw new IOException(
@@ -63,7 +63,7 @@ public final class Exclusions {
     }
 
     /** Whether everything is replicated. */
-    public boolean none() {
+    public boolean isEmpty() {
         return paths.isEmpty();
     }
 
@@ -78,54 +78,54 @@ public final class Exclusions {
     /**
      * Whether an entry is left out, by itself or with a directory above it.
      *
-     * @param way names from the root, separated by {@code /}; empty for the root itself
+     * @param relativePath names from the root, separated by {@code /}; empty for the root itself
      */
-    public boolean leavesOut(byte[] way, boolean directory) {
-        if (none() || way.length == 0) {
+    public boolean excludes(byte[] relativePath, boolean directory) {
+        if (isEmpty() || relativePath.length == 0) {
             return false;
         }
-        for (int at = 1; at < way.length; at++) {
-            if (way[at] == '/' && leavesOutItself(Arrays.copyOf(way, at), true)) {
+        for (int at = 1; at < relativePath.length; at++) {
+            if (relativePath[at] == '/' && excludesItself(Arrays.copyOf(relativePath, at), true)) {
                 return true;
             }
         }
-        return leavesOutItself(way, directory);
+        return excludesItself(relativePath, directory);
     }
 
     /**
      * Whether the rules leave out this entry itself, without regard to the directories above it.
      */
-    boolean leavesOutItself(byte[] way, boolean directory) {
-        return named(way)
-                || foundBy(leftOut, way)
-                || (!directory && !only.isEmpty() && !foundBy(only, way));
+    boolean excludesItself(byte[] relativePath, boolean directory) {
+        return named(relativePath)
+                || matchesAny(excluded, relativePath)
+                || (!directory && !only.isEmpty() && !matchesAny(only, relativePath));
     }
 
-    private boolean named(byte[] way) {
-        return paths.stream().anyMatch(path -> Arrays.equals(path, way));
+    private boolean named(byte[] relativePath) {
+        return paths.stream().anyMatch(path -> Arrays.equals(path, relativePath));
     }
 
-    private static boolean foundBy(List<PosixExpression> expressions, byte[] way) {
-        return expressions.stream().anyMatch(expression -> expression.isFoundIn(way));
+    private static boolean matchesAny(List<PosixExpression> expressions, byte[] relativePath) {
+        return expressions.stream().anyMatch(expression -> expression.isFoundIn(relativePath));
     }
 
     /** Appends a name to the path of its directory below the root. */
-    static byte[] below(byte[] way, Name name) {
+    static byte[] append(byte[] relativePath, Name name) {
         byte[] last = name.bytes();
-        if (way.length == 0) {
+        if (relativePath.length == 0) {
             return last;
         }
-        byte[] all = Arrays.copyOf(way, way.length + 1 + last.length);
-        all[way.length] = '/';
-        System.arraycopy(last, 0, all, way.length + 1, last.length);
+        byte[] all = Arrays.copyOf(relativePath, relativePath.length + 1 + last.length);
+        all[relativePath.length] = '/';
+        System.arraycopy(last, 0, all, relativePath.length + 1, last.length);
         return all;
     }
 
     /** Joins these names to a path below the root, separated by {@code /}. */
-    static byte[] way(List<Name> names) {
+    static byte[] join(List<Name> names) {
         byte[] all = {};
         for (Name name : names) {
-            all = below(all, name);
+            all = append(all, name);
         }
         return all;
     }

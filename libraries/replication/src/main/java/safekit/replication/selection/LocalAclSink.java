@@ -21,12 +21,12 @@ final class LocalAclSink implements ChangeSink {
     public int before(Change change) {
         if (ofExtended(change)) {
             Bytes name = Bytes.copyOf(change.xattrName);
-            boolean pass = LocalAclTree.isList(name) && !LocalAclTree.isAccess(name);
+            boolean pass = LocalAclTree.isAcl(name) && !LocalAclTree.isAccessAcl(name);
             passes.get()[0] = pass;
             if (pass) {
                 return 0;
             }
-            if (LocalAclTree.isAccess(name)) {
+            if (LocalAclTree.isAccessAcl(name)) {
                 change.kind = Change.Kind.ATTRIBUTES;
                 change.mask = Change.MODE;
             }

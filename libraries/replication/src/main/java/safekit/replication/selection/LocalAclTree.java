@@ -28,38 +28,38 @@ final class LocalAclTree extends ForwardingTree {
     }
 
     /** Whether this attribute is an ACL that also changes the mode. */
-    static boolean isAccess(Bytes name) {
+    static boolean isAccessAcl(Bytes name) {
         return name.equals(ACCESS);
     }
 
     /** Whether this attribute is an ACL. */
-    static boolean isList(Bytes name) {
-        return isAccess(name) || name.equals(DEFAULT);
+    static boolean isAcl(Bytes name) {
+        return isAccessAcl(name) || name.equals(DEFAULT);
     }
 
     /** These attributes without the ACLs. */
-    static List<ExtendedAttribute> told(List<ExtendedAttribute> all) {
-        return all.stream().filter(one -> !isList(one.name())).toList();
+    static List<ExtendedAttribute> withoutAcls(List<ExtendedAttribute> all) {
+        return all.stream().filter(one -> !isAcl(one.name())).toList();
     }
 
     /**
      * The attributes that a file shall have: those that were received, and this node's own ACLs.
      */
-    static List<ExtendedAttribute> wanted(
-            List<ExtendedAttribute> told, List<ExtendedAttribute> present) {
-        var wanted = new ArrayList<ExtendedAttribute>(told(told));
-        present.stream().filter(one -> isList(one.name())).forEach(wanted::add);
+    static List<ExtendedAttribute> withLocalAcls(
+            List<ExtendedAttribute> received, List<ExtendedAttribute> present) {
+        var wanted = new ArrayList<ExtendedAttribute>(withoutAcls(received));
+        present.stream().filter(one -> isAcl(one.name())).forEach(wanted::add);
         return wanted;
     }
 
     @Override
     public List<ExtendedAttribute> extended(FileId file) throws IOException {
-        return told(below.extended(file));
+        return withoutAcls(below.extended(file));
     }
 
     @Override
     public void replaceExtended(FileId file, List<ExtendedAttribute> all) throws IOException {
-        below.replaceExtended(file, wanted(all, below.extended(file)));
+        below.replaceExtended(file, withLocalAcls(all, below.extended(file)));
     }
 
     @Override
@@ -69,14 +69,14 @@ final class LocalAclTree extends ForwardingTree {
 
     @Override
     public void setExtended(FileId file, Bytes name, Bytes value, int flags) throws IOException {
-        if (!isList(name)) {
+        if (!isAcl(name)) {
             below.setExtended(file, name, value, flags);
         }
     }
 
     @Override
     public void removeExtended(FileId file, Bytes name) throws IOException {
-        if (!isList(name)) {
+        if (!isAcl(name)) {
             below.removeExtended(file, name);
         }
     }
@@ -86,12 +86,12 @@ final class LocalAclTree extends ForwardingTree {
 
         @Override
         public List<ExtendedAttribute> extended() throws IOException {
-            return told(below.extended());
+            return withoutAcls(below.extended());
         }
 
         @Override
         public void replaceExtended(List<ExtendedAttribute> all) throws IOException {
-            below.replaceExtended(wanted(all, below.extended()));
+            below.replaceExtended(withLocalAcls(all, below.extended()));
         }
     }
 }

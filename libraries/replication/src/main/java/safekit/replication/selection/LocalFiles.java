@@ -15,23 +15,23 @@ import safekit.core.replication.Path;
  */
 final class LocalFiles {
     /** The size of the cache, a power of two. An evicted result is computed again. */
-    private static final int REMEMBERED = 1 << 15;
+    private static final int CACHE_SIZE = 1 << 15;
 
     private record Decided(long inode, long generation, boolean local) {}
 
     private final AtomicReferenceArray<@Nullable Decided> decided =
-            new AtomicReferenceArray<>(REMEMBERED);
-    private final VisibleTree tree;
+            new AtomicReferenceArray<>(CACHE_SIZE);
+    private final FilteredTree tree;
     private final int directory;
 
-    LocalFiles(VisibleTree tree, int directory) {
+    LocalFiles(FilteredTree tree, int directory) {
         this.tree = tree;
         this.directory = directory;
     }
 
     /** Whether a name for an entry of this type is not replicated. */
     boolean isLocal(Entry entry, boolean ofDirectory) throws IOException {
-        return tree.leavesOut(entry, ofDirectory);
+        return tree.excludes(entry, ofDirectory);
     }
 
     /** Whether no name of a file is replicated. Allocates nothing when the answer is remembered. */
@@ -53,6 +53,6 @@ final class LocalFiles {
     }
 
     private static int slot(long inode) {
-        return (int) ((inode * 0x9e3779b97f4a7c15L) >>> 40) & (REMEMBERED - 1);
+        return (int) ((inode * 0x9e3779b97f4a7c15L) >>> 40) & (CACHE_SIZE - 1);
     }
 }

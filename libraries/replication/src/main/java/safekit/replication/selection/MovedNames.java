@@ -38,10 +38,10 @@ public record MovedNames(TreeAccess tree, Exclusions rules, Consumer<Entry> diff
             return;
         }
         boolean isDirectory = node.get().directory();
-        byte[] was = Exclusions.below(place.before, name);
-        byte[] willBe = Exclusions.below(place.after, name);
-        boolean out = rules.leavesOutItself(was, isDirectory);
-        if (out != rules.leavesOutItself(willBe, isDirectory)) {
+        byte[] was = Exclusions.append(place.before, name);
+        byte[] willBe = Exclusions.append(place.after, name);
+        boolean out = rules.excludesItself(was, isDirectory);
+        if (out != rules.excludesItself(willBe, isDirectory)) {
             differing.accept(new Entry(place.directory, name));
         } else if (isDirectory && !out) {
             directories.push(new Place(node.get().id(), was, willBe));

@@ -27,8 +27,8 @@ public record Selection(List<Exclusions> exclusions, boolean acl, Consumer<Strin
 
     /** Shows the replicated part of these trees. */
     public TreeAccess of(TreeAccess trees) {
-        boolean all = exclusions.stream().allMatch(Exclusions::none);
-        TreeAccess named = all ? trees : new VisibleTree(trees, exclusions, notes);
+        boolean all = exclusions.stream().allMatch(Exclusions::isEmpty);
+        TreeAccess named = all ? trees : new FilteredTree(trees, exclusions, notes);
         return acl ? named : new LocalAclTree(named);
     }
 
@@ -36,9 +36,9 @@ public record Selection(List<Exclusions> exclusions, boolean acl, Consumer<Strin
     public ChangeSink sink(int directory, TreeAccess trees, ChangeSink replicated) {
         ChangeSink sink = acl ? replicated : new LocalAclSink(replicated);
         Exclusions rules = exclusions.get(directory);
-        return rules.none()
+        return rules.isEmpty()
                 ? sink
-                : new PartialSink(
-                        sink, new VisibleTree(trees, exclusions, notes), rules, directory);
+                : new FilteringSink(
+                        sink, new FilteredTree(trees, exclusions, notes), rules, directory);
     }
 }

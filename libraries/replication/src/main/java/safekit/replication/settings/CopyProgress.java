@@ -27,13 +27,13 @@ public record CopyProgress(
      * A resync with less work than this, in bytes, is too small to predict the speed of a large
      * one.
      */
-    private static final long TELLING = 64 << 20;
+    private static final long MIN_SAMPLE_BYTES = 64 << 20;
 
     private static double work(long files, long bytes) {
         return bytes + (double) FILE_COST * files;
     }
 
-    private double part() {
+    private double fractionDone() {
         double total = work(filesTotal, bytesTotal);
         double done = work(filesDone, bytesDone);
         return total <= 0 ? 1 : Math.min(1, done / total);
@@ -45,12 +45,12 @@ public record CopyProgress(
      */
     public double secondsFor(long files, long bytes) {
         double done = work(filesDone, bytesDone);
-        return done < TELLING || seconds <= 0 ? -1 : work(files, bytes) * seconds / done;
+        return done < MIN_SAMPLE_BYTES || seconds <= 0 ? -1 : work(files, bytes) * seconds / done;
     }
 
     /** How many percent of the work are done; -1 while that is not known. */
     public int percent() {
-        return bytesTotal < 0 ? -1 : running ? (int) Math.min(99, 100 * part()) : 100;
+        return bytesTotal < 0 ? -1 : running ? (int) Math.min(99, 100 * fractionDone()) : 100;
     }
 
     /** Seconds until the resync is done, at its speed up to now; -1 while that is not known. */
@@ -58,7 +58,7 @@ public record CopyProgress(
         if (!running) {
             return 0;
         }
-        double part = part();
+        double part = fractionDone();
         return bytesTotal < 0 || part == 0 ? -1 : Math.round(seconds * (1 - part) / part);
     }
 }

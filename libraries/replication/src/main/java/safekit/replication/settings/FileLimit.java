@@ -11,7 +11,7 @@ public record FileLimit(int files) {
     private static final int HEAP_PER_FILE = 64;
 
     private static final int ROUNDING = 100_000;
-    private static final int MOST = 200_000_000;
+    private static final int MAX_FILES = 200_000_000;
 
     /** Thrown when there are more files than the limit. */
     public static final class Exceeded extends IOException {
@@ -29,7 +29,7 @@ public record FileLimit(int files) {
     public static FileLimit current() {
         long fitting = Runtime.getRuntime().maxMemory() / HEAP_PER_FILE / ROUNDING * ROUNDING;
         return new FileLimit(
-                Integer.getInteger("safekit.maxfiles", Math.clamp(fitting, ROUNDING, MOST)));
+                Integer.getInteger("safekit.maxfiles", Math.clamp(fitting, ROUNDING, MAX_FILES)));
     }
 
     /** Fails if this many files exceed the limit. */

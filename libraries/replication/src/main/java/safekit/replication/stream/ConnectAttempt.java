@@ -20,7 +20,7 @@ public final class ConnectAttempt {
     private final Consumer<String> failed;
     private final Consumer<String> notes;
     private boolean abandoned;
-    private boolean told;
+    private boolean completed;
 
     /**
      * Begins an attempt. Exactly one of {@code connected} and {@code failed} is called at its end.
@@ -35,7 +35,7 @@ public final class ConnectAttempt {
 
     /** Opens a socket, which {@link #abandon} and {@link #fail} close. */
     synchronized SocketChannel open() throws IOException {
-        if (abandoned || told) {
+        if (abandoned || completed) {
             throw new ClosedChannelException();
         }
         SocketChannel socket = SocketChannel.open();
@@ -44,21 +44,22 @@ public final class ConnectAttempt {
     }
 
     /** Called when a handshake completes. The attempt succeeds with the last one. */
-    void greeted(Handshake handshake, ScheduledFuture<?> deadline) throws IOException, Refused {
-        waiting.add(handshake, deadline).filter(_ -> tell()).ifPresent(connected);
+    void handshakeDone(Handshake handshake, ScheduledFuture<?> deadline)
+            throws IOException, Refused {
+        waiting.add(handshake, deadline).filter(_ -> markCompleted()).ifPresent(connected);
     }
 
     /** Called when one connection has failed. Then the whole attempt fails. */
     void fail(String why) {
-        if (tell()) {
+        if (markCompleted()) {
             close();
             failed.accept(why);
         }
     }
 
-    private synchronized boolean tell() {
-        boolean first = !told;
-        told = true;
+    private synchronized boolean markCompleted() {
+        boolean first = !completed;
+        completed = true;
         return first;
     }
 

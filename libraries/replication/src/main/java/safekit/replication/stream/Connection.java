@@ -26,7 +26,7 @@ import safekit.replication.settings.Report;
  */
 public final class Connection {
     /** Receives incoming frames, on the stream's reader thread. */
-    public interface User {
+    public interface Listener {
         void control(Control control);
 
         void frame(Link link, Frame frame) throws Refused;
@@ -36,7 +36,7 @@ public final class Connection {
 
         void down(String why);
 
-        void roomMade();
+        void writable();
     }
 
     /** A frame that still lies in the buffer into which it was read. */
@@ -72,12 +72,12 @@ public final class Connection {
     private final Endpoint endpoint;
     private final Traffic traffic;
     private final Report report;
-    private final User user;
+    private final Listener listener;
     private final String name;
     private final int packet;
     private @Nullable Link current;
     private long attempt;
-    private long taken;
+    private long acceptedAttempt;
     private @Nullable ConnectAttempt calling;
     private @Nullable Header lastCalled;
     private volatile long session;
@@ -87,11 +87,11 @@ public final class Connection {
             Endpoint endpoint,
             Traffic traffic,
             Report report,
-            User user) {
+            Listener listener) {
         this.endpoint = endpoint;
         this.traffic = traffic;
         this.report = report;
-        this.user = user;
+        this.listener = listener;
         this.name = "replication " + settings.identity().node();
         this.packet = Math.min(PACKET_MAX, settings.packetBytes());
     }
@@ -111,14 +111,14 @@ public final class Connection {
     public synchronized void accepted(Handshake handshake) {
         if (!handshake.isLaterThan(lastCalled)) {
             traffic.refused();
-            greeted(handshake).close("a later call is here already");
+            newLink(handshake).close("a later call is here already");
             return;
         }
         lastCalled = handshake.called();
         replace(handshake);
     }
 
-    private Link greeted(Handshake handshake) {
+    private Link newLink(Handshake handshake) {
         return new Link(handshake, new FromLink(), traffic, name, packet);
     }
 
@@ -127,31 +127,31 @@ public final class Connection {
         if (before != null) {
             before.close("replaced by a new connection");
         }
-        Link link = greeted(handshake);
+        Link link = newLink(handshake);
         current = link;
         link.start();
     }
 
     /** Connects to the peer, and closes the previous stream. */
     public void open(Runnable up, Consumer<String> failed) {
-        long mine = next();
+        long attemptId = next();
         ConnectAttempt call =
                 endpoint.call(
                         handshake -> {
-                            if (useIfWanted(mine, handshake)) {
+                            if (useIfWanted(attemptId, handshake)) {
                                 up.run();
                             }
                         },
                         why -> {
-                            if (wanted(mine)) {
+                            if (isCurrentAttempt(attemptId)) {
                                 failed.accept(why);
                             }
                         });
-        calls(mine, call);
+        rememberAttempt(attemptId, call);
     }
 
-    private synchronized void calls(long mine, ConnectAttempt call) {
-        if (taken != mine) {
+    private synchronized void rememberAttempt(long attemptId, ConnectAttempt call) {
+        if (acceptedAttempt != attemptId) {
             calling = call;
         }
     }
@@ -174,17 +174,17 @@ public final class Connection {
         return ++attempt;
     }
 
-    private synchronized boolean wanted(long mine) {
-        return attempt == mine;
+    private synchronized boolean isCurrentAttempt(long attemptId) {
+        return attempt == attemptId;
     }
 
-    private synchronized boolean useIfWanted(long mine, Handshake handshake) {
-        if (!wanted(mine)) {
+    private synchronized boolean useIfWanted(long attemptId, Handshake handshake) {
+        if (!isCurrentAttempt(attemptId)) {
             traffic.refused();
-            greeted(handshake).close("not wanted any more");
+            newLink(handshake).close("not wanted any more");
             return false;
         }
-        taken = mine;
+        acceptedAttempt = attemptId;
         calling = null;
         replace(handshake);
         return true;
@@ -197,7 +197,7 @@ public final class Connection {
     public void move(ReplicationSettings next, ScheduledExecutorService timer) throws IOException {
         if (endpoint.move(next, this::accepted)) {
             close(timer);
-            user.down("its addresses changed");
+            listener.down("its addresses changed");
         }
     }
 
@@ -230,7 +230,7 @@ public final class Connection {
         return was;
     }
 
-    private final class FromLink implements Link.User {
+    private final class FromLink implements Link.Listener {
         @Override
         public long session() {
             return session;
@@ -244,16 +244,16 @@ public final class Connection {
             }
             var whole = new Frame(frame, bytes);
             if (frame.type() == FrameType.CONTROL) {
-                user.control(whole.control());
+                listener.control(whole.control());
             } else {
-                user.frame(link, whole);
+                listener.frame(link, whole);
             }
         }
 
         @Override
         public void caughtUp(Link link) {
             if (isCurrent(link)) {
-                user.caughtUp(link);
+                listener.caughtUp(link);
             }
         }
 
@@ -261,13 +261,13 @@ public final class Connection {
         public void down(Link link, String why) {
             if (dropCurrent(link)) {
                 report.note("the replication stream is down: " + why);
-                user.down(why);
+                listener.down(why);
             }
         }
 
         @Override
-        public void roomMade() {
-            user.roomMade();
+        public void writable() {
+            listener.writable();
         }
     }
 }

@@ -24,12 +24,12 @@ public final class Encoding {
     private Encoding() {}
 
     public static ByteBuffer of(Operation operation) {
-        ByteBuffer out = ByteBuffer.allocate(room(operation));
+        ByteBuffer out = ByteBuffer.allocate(maxSize(operation));
         OperationWriter.write(out, operation);
         return out.flip();
     }
 
-    private static int room(Operation operation) {
+    private static int maxSize(Operation operation) {
         return switch (operation) {
             case Operation.Write write -> SMALL + write.data().length();
             case Operation.Copy copy -> SMALL + copy.data().length();
@@ -58,25 +58,25 @@ public final class Encoding {
      * Creates a buffer for an operation that copies data. The caller puts the data after its
      * position.
      */
-    public static ByteBuffer copyRoom(int length) {
-        return little(CopyCodec.HEADER + length).position(CopyCodec.HEADER);
+    public static ByteBuffer copyBuffer(int length) {
+        return littleEndian(CopyCodec.HEADER + length).position(CopyCodec.HEADER);
     }
 
     /**
-     * Prepares a used buffer for another operation that copies data; {@link #copyRoom(int)} must
+     * Prepares a used buffer for another operation that copies data; {@link #copyBuffer(int)} must
      * have given it for as much or more.
      */
-    public static ByteBuffer copyRoom(ByteBuffer used, int length) {
+    public static ByteBuffer copyBuffer(ByteBuffer used, int length) {
         return used.clear().limit(CopyCodec.HEADER + length).position(CopyCodec.HEADER);
     }
 
-    /** How much data the caller has put into a buffer of {@link #copyRoom(int)}. */
+    /** How much data the caller has put into a buffer of {@link #copyBuffer(int)}. */
     public static int copyLength(ByteBuffer room) {
         return room.position() - CopyCodec.HEADER;
     }
 
     /**
-     * Writes the header before the data in a buffer of {@link #copyRoom(int)}, which makes it an
+     * Writes the header before the data in a buffer of {@link #copyBuffer(int)}, which makes it an
      * operation.
      */
     public static ByteBuffer copy(ByteBuffer room, FileId file, long offset) {
@@ -89,25 +89,25 @@ public final class Encoding {
     /** Writes an operation that copies this data. */
     public static ByteBuffer copy(FileId file, long offset, ByteBuffer data) {
         int length = data.remaining();
-        ByteBuffer out = little(CopyCodec.HEADER + length);
+        ByteBuffer out = littleEndian(CopyCodec.HEADER + length);
         CopyCodec.header(out, file.number(), file.generation(), offset, length);
         return out.put(data).flip();
     }
 
     static ByteBuffer of(Control control) {
-        ByteBuffer out = little(ControlCodec.SIZE_MAX);
+        ByteBuffer out = littleEndian(ControlCodec.SIZE_MAX);
         ControlCodec.write(new Writer(out), control);
         return out.flip();
     }
 
     public static ByteBuffer of(Signal signal) {
         int room = signal instanceof Signal.ExtentsPart part ? part.content().length() : 0;
-        ByteBuffer out = little(SMALL + room);
+        ByteBuffer out = littleEndian(SMALL + room);
         SignalCodec.write(new Writer(out), signal);
         return out.flip();
     }
 
-    private static ByteBuffer little(int bytes) {
+    private static ByteBuffer littleEndian(int bytes) {
         return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 

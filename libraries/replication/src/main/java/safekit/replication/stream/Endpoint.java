@@ -31,18 +31,18 @@ import safekit.replication.settings.Report;
  */
 public final class Endpoint {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long GREETING_SECONDS = 5;
+    private static final long HANDSHAKE_SECONDS = 5;
     private static final int KEEPALIVE_SECONDS = 30;
-    private static final int MOST_GREETINGS = 200;
-    private static final long TOLD_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MAX_HANDSHAKES = 200;
+    private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final ScheduledExecutorService timer;
     private final Traffic traffic;
     private final Report report;
     private final WaitingConnections waiting = new WaitingConnections();
-    private final Semaphore handshakes = new Semaphore(MOST_GREETINGS);
-    private final AtomicLong tellAt = new AtomicLong(System.nanoTime());
-    private final AtomicLong tellKeyAt = new AtomicLong(System.nanoTime());
+    private final Semaphore handshakes = new Semaphore(MAX_HANDSHAKES);
+    private final AtomicLong nextRefusalLogAt = new AtomicLong(System.nanoTime());
+    private final AtomicLong nextKeyLogAt = new AtomicLong(System.nanoTime());
     private volatile HandshakeSeals seals;
     private ServerSocketChannel server;
     private @Nullable Thread accepting;
@@ -85,7 +85,7 @@ public final class Endpoint {
             server = fresh;
             accept(accepted);
         }
-        seals = seals.by(next);
+        seals = seals.withSettings(next);
         return !here || !next.peer().equals(before.peer());
     }
 
@@ -117,16 +117,16 @@ public final class Endpoint {
     private void answer(SocketChannel socket, Consumer<Handshake> accepted) {
         ScheduledFuture<?> deadline = deadline(socket);
         try {
-            options(socket);
+            setOptions(socket);
             Handshake handshake = Handshake.answer(socket, seals);
             waiting.add(handshake, deadline).ifPresent(accepted);
         } catch (Refused refused) {
             deadline.cancel(false);
-            tellKey(refused);
+            reportWrongKey(refused);
             refuse(socket, Mismatch.withKeyAdvice(refused.refusal()));
         } catch (IOException broken) {
             deadline.cancel(false);
-            refuse(socket, words(broken));
+            refuse(socket, describe(broken));
         } finally {
             handshakes.release();
         }
@@ -135,13 +135,13 @@ public final class Endpoint {
     private void refuse(SocketChannel socket, String why) {
         traffic.refused();
         close(socket);
-        if (due(tellAt)) {
+        if (due(nextRefusalLogAt)) {
             report.note("a connection was refused: " + why);
         }
     }
 
-    private void tellKey(Exception why) {
-        if (Handshake.otherKey(why) && due(tellKeyAt)) {
+    private void reportWrongKey(Exception why) {
+        if (Handshake.isWrongKey(why) && due(nextKeyLogAt)) {
             report.otherKey();
         }
     }
@@ -149,7 +149,7 @@ public final class Endpoint {
     private static boolean due(AtomicLong at) {
         long due = at.get();
         long now = System.nanoTime();
-        return now - due >= 0 && at.compareAndSet(due, now + TOLD_EVERY_NANOS);
+        return now - due >= 0 && at.compareAndSet(due, now + LOG_INTERVAL_NANOS);
     }
 
     /**
@@ -174,14 +174,14 @@ public final class Endpoint {
             SocketChannel socket = call.open();
             HandshakeSeals by = seals;
             ScheduledFuture<?> deadline = deadline(socket);
-            options(socket);
+            setOptions(socket);
             // The kernel might choose another address of the network, which may be removed.
             socket.bind(new InetSocketAddress(by.settings().listen().getAddress(), 0));
             socket.connect(by.settings().peer());
-            call.greeted(Handshake.call(socket, by, lane), deadline);
+            call.handshakeDone(Handshake.call(socket, by, lane), deadline);
         } catch (Refused | IOException refused) {
-            tellKey(refused);
-            call.fail(words(refused));
+            reportWrongKey(refused);
+            call.fail(describe(refused));
         }
     }
 
@@ -189,9 +189,9 @@ public final class Endpoint {
      * Describes a failure. A socket that {@link #deadline} has closed throws an exception without a
      * message.
      */
-    private static String words(Exception failed) {
+    private static String describe(Exception failed) {
         return failed instanceof AsynchronousCloseException
-                ? "no greeting within %d seconds".formatted(GREETING_SECONDS)
+                ? "no greeting within %d seconds".formatted(HANDSHAKE_SECONDS)
                 : "" + failed.getMessage();
     }
 
@@ -199,7 +199,7 @@ public final class Endpoint {
      * Sets the socket options. The buffer sizes are left to the kernel, whose autotuning exceeds
      * what a program may request.
      */
-    private void options(SocketChannel socket) throws IOException {
+    private void setOptions(SocketChannel socket) throws IOException {
         socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
         // One of several connections may be idle for so long that a firewall drops it.
         socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
@@ -207,7 +207,7 @@ public final class Endpoint {
     }
 
     private ScheduledFuture<?> deadline(SocketChannel socket) {
-        return timer.schedule(() -> close(socket), GREETING_SECONDS, TimeUnit.SECONDS);
+        return timer.schedule(() -> close(socket), HANDSHAKE_SECONDS, TimeUnit.SECONDS);
     }
 
     private void close(SocketChannel socket) {

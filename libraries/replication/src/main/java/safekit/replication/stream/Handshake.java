@@ -40,15 +40,15 @@ import safekit.replication.settings.ReplicationSettings;
 public final class Handshake {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int WINDOW = 4096;
-    private static final int ROOM = 4096;
-    private static final int SENTENCE = 500;
+    private static final int BUFFER_BYTES = 4096;
+    private static final int MAX_REASON_LENGTH = 500;
 
     private final SocketChannel socket;
     private final ReplicationSettings settings;
     private final HandshakeSeals seals;
     private final FrameReader frames = new FrameReader();
     private final FrameWriter writer = new FrameWriter();
-    private final ByteBuffer in = ByteBuffer.allocate(ROOM);
+    private final ByteBuffer in = ByteBuffer.allocate(BUFFER_BYTES);
     private final KeyExchange share = new KeyExchange(keys());
     private Lane lane;
     private long peerAbilities;
@@ -86,7 +86,7 @@ public final class Handshake {
         Hello.Received answer = handshake.receive();
         Hello.checkAnswer(call, answer.hello());
         Header _ = handshake.send(handshake.hello(answer.hello().nonce()));
-        ClusterKey agreed = handshake.agreed(call, answer.hello(), answer.hello());
+        ClusterKey agreed = handshake.agreeOnKey(call, answer.hello(), answer.hello());
         handshake.protect(agreed, ours, answer.header(), call.nonce(), answer.hello().nonce());
         return handshake;
     }
@@ -107,7 +107,7 @@ public final class Handshake {
             Hello.checkAnswer(answer, confirmation.hello());
             handshake.called = confirmation.header();
             handshake.lane = confirmation.hello().lane();
-            ClusterKey agreed = handshake.agreed(call.hello(), answer, call.hello());
+            ClusterKey agreed = handshake.agreeOnKey(call.hello(), answer, call.hello());
             handshake.protect(agreed, ours, call.header(), call.hello().nonce(), answer.nonce());
         } catch (Refused refused) {
             handshake.refuse(refused);
@@ -121,7 +121,7 @@ public final class Handshake {
      *
      * @param theirs the one of the two messages that the peer has sent
      */
-    private @Nullable ClusterKey agreed(Hello call, Hello answer, Hello theirs) throws Refused {
+    private @Nullable ClusterKey agreeOnKey(Hello call, Hello answer, Hello theirs) throws Refused {
         ClusterKey key = settings.key();
         if (key == null) {
             return null;
@@ -191,7 +191,7 @@ public final class Handshake {
      * Makes this handshake stand for the whole stream, which goes over this channel, and returns
      * it.
      */
-    Handshake over(ByteChannel all) {
+    Handshake withChannel(ByteChannel all) {
         channel = all;
         return this;
     }
@@ -215,7 +215,7 @@ public final class Handshake {
     }
 
     private Header send(Hello hello) throws IOException {
-        ByteBuffer out = ByteBuffer.allocate(ROOM);
+        ByteBuffer out = ByteBuffer.allocate(BUFFER_BYTES);
         writer.begin(out, FrameType.HELLO, 0, 0);
         Header header = seals.write(out, hello);
         flush(out);
@@ -223,17 +223,17 @@ public final class Handshake {
     }
 
     private void refuse(Refused refused) throws IOException {
-        ByteBuffer out = ByteBuffer.allocate(ROOM);
+        ByteBuffer out = ByteBuffer.allocate(BUFFER_BYTES);
         String sentence = Mismatch.withKeyAdvice(refused.refusal());
-        String shortened = sentence.substring(0, Math.min(sentence.length(), SENTENCE));
-        var why = otherKey(refused) ? Signal.Goodbye.Why.OTHER_KEY : Signal.Goodbye.Why.REFUSED;
+        String shortened = sentence.substring(0, Math.min(sentence.length(), MAX_REASON_LENGTH));
+        var why = isWrongKey(refused) ? Signal.Goodbye.Why.OTHER_KEY : Signal.Goodbye.Why.REFUSED;
         writer.begin(out, FrameType.GOODBYE, 0, 0);
         SignalCodec.write(new Writer(out), new Signal.Goodbye(why, shortened));
         flush(out);
     }
 
     /** Whether a connection failed because the keys of the two nodes differ, as far as is known. */
-    static boolean otherKey(Exception why) {
+    static boolean isWrongKey(Exception why) {
         return why instanceof Refused refused && refused.reason() == Refusal.Reason.WRONG_KEY;
     }
 
@@ -250,7 +250,7 @@ public final class Handshake {
         fill(0, FrameWriter.HEADER);
         boolean whole = frames.next(in); // Rejects an invalid header.
         int length = 4 + in.getInt(0);
-        if (length > ROOM) {
+        if (length > BUFFER_BYTES) {
             throw new Refused(Refusal.Reason.MALFORMED, "a greeting longer than 4 KiB");
         }
         fill(FrameWriter.HEADER, length);
@@ -261,7 +261,7 @@ public final class Handshake {
         }
         ByteBuffer payload = in.duplicate().limit(frames.to()).position(frames.from());
         Hello.Received received =
-                Hello.open(payload, settings.identity(), protection(), seals.toRead());
+                Hello.open(payload, settings.identity(), protection(), seals.newSeals());
         peerAbilities = received.hello().abilities();
         return received;
     }

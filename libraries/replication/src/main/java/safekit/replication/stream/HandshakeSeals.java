@@ -25,11 +25,11 @@ public final class HandshakeSeals {
     private HandshakeSeals(ReplicationSettings settings, AtomicLong sequence) {
         this.settings = settings;
         this.sequence = sequence;
-        writing = toRead();
+        writing = newSeals();
     }
 
     /** Makes seals with other settings that continue with this process's sequence numbers. */
-    HandshakeSeals by(ReplicationSettings next) {
+    HandshakeSeals withSettings(ReplicationSettings next) {
         return new HandshakeSeals(next, sequence);
     }
 
@@ -48,7 +48,7 @@ public final class HandshakeSeals {
     }
 
     /** Makes the seals with which one connection opens the other node's handshakes. */
-    Seals toRead() {
+    Seals newSeals() {
         ClusterKey key = settings.key();
         return key == null ? Seals.none() : Seals.with(key);
     }

@@ -22,10 +22,10 @@ import safekit.linux.sys.ResourceLimits;
  */
 public final class Link {
     /**
-     * Receives the events of a connection. All methods but {@link #roomMade} are called on the
+     * Receives the events of a connection. All methods but {@link #writable} are called on the
      * reader thread.
      */
-    interface User {
+    interface Listener {
         /** The session whose frames are taken; 0 when there is none. */
         long session();
 
@@ -42,7 +42,7 @@ public final class Link {
         void down(Link link, String why);
 
         /** Called when the queue is short again. */
-        void roomMade();
+        void writable();
     }
 
     /** Above this many queued bytes, the link's writer thread sends them instead of the caller. */
@@ -54,13 +54,13 @@ public final class Link {
     private static final long BATCH_NANOS = 2_000_000;
 
     private static final int DIRECT_TURNS = 2;
-    private static final int PIECE = 128 << 10;
+    private static final int IO_BUFFER_BYTES = 128 << 10;
 
     /** After this many small reads a large buffer is given up. */
     private static final int SMALL_READS = 1000;
 
     private final ByteChannel channel;
-    private final User user;
+    private final Listener listener;
     private final Traffic traffic;
     private final FrameReader frames;
     private final FrameWriter writer;
@@ -71,17 +71,17 @@ public final class Link {
     private int smallReads;
 
     /** Buffers between the socket and arrays, one for each direction. */
-    private final ByteBuffer arriving = ByteBuffer.allocateDirect(PIECE);
+    private final ByteBuffer readBuffer = ByteBuffer.allocateDirect(IO_BUFFER_BYTES);
 
-    private final ByteBuffer leaving = ByteBuffer.allocateDirect(PIECE);
+    private final ByteBuffer writeBuffer = ByteBuffer.allocateDirect(IO_BUFFER_BYTES);
 
     /** Whether some thread writes to the socket. */
     private final AtomicBoolean writing = new AtomicBoolean();
 
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final Thread reads;
-    private final Thread writes;
-    private volatile boolean wanted;
+    private final Thread readerThread;
+    private final Thread writerThread;
+    private volatile boolean flushRequested;
     private volatile boolean batching;
     private volatile boolean finishing;
     private volatile String why = "closed";
@@ -93,28 +93,28 @@ public final class Link {
      * @param name the prefix of its thread names
      * @param packet the payload size at which a frame takes no further operation
      */
-    Link(Handshake handshake, User user, Traffic traffic, String name, int packet) {
+    Link(Handshake handshake, Listener listener, Traffic traffic, String name, int packet) {
 
         this.channel = handshake.channel();
-        this.user = user;
+        this.listener = listener;
         this.traffic = traffic;
         this.frames = handshake.frames();
         this.writer = handshake.writer();
         this.compresses = handshake.compresses();
         this.outbox = new Outbox(writer, packet);
-        this.in = room(Buffers.USUAL);
-        this.reads = Threads.unstarted(name + " reads", this::read);
-        this.writes = Threads.unstarted(name + " writes", this::write);
+        this.in = allocate(BufferPool.DEFAULT_BYTES);
+        this.readerThread = Threads.unstarted(name + " reads", this::read);
+        this.writerThread = Threads.unstarted(name + " writes", this::write);
     }
 
-    private static ByteBuffer room(int bytes) {
+    private static ByteBuffer allocate(int bytes) {
         return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Starts both threads. */
     void start() {
-        writes.start();
-        reads.start();
+        writerThread.start();
+        readerThread.start();
     }
 
     /** Queues a frame; operations must be numbered without a gap. */
@@ -143,7 +143,7 @@ public final class Link {
 
     /**
      * Whether the queue is full, so that callers who can wait should wait for {@link
-     * User#roomMade}.
+     * User#writable}.
      */
     public boolean full() {
         return outbox.full();
@@ -203,9 +203,9 @@ public final class Link {
             boolean more = true;
             while (more) {
                 takeAll();
-                more = channel.read(arriving.clear()) >= 0;
-                traffic.in(arriving.flip().remaining());
-                keep(arriving);
+                more = channel.read(readBuffer.clear()) >= 0;
+                traffic.in(readBuffer.flip().remaining());
+                appendInput(readBuffer);
             }
         } catch (Refused refused) {
             traffic.refused();
@@ -214,21 +214,21 @@ public final class Link {
             reason = "" + failed.getMessage();
         }
         close("" + reason);
-        user.down(this, why);
+        listener.down(this, why);
     }
 
     private void takeAll() throws Refused {
         in.flip();
         while (takeOne()) {
             boolean packed = frames.type() == FrameType.COMPRESSED;
-            user.frame(this, frames, packed ? compression.decompress(frames, in) : in);
+            listener.frame(this, frames, packed ? compression.decompress(frames, in) : in);
         }
-        user.caughtUp(this);
+        listener.caughtUp(this);
     }
 
     private boolean takeOne() throws Refused {
         while (true) {
-            frames.bind(user.session());
+            frames.bind(listener.session());
             try {
                 return frames.next(in);
             } catch (Refused refused) {
@@ -244,14 +244,14 @@ public final class Link {
      * Appends what was read to the incomplete frame in the input buffer, and makes room for the
      * whole frame.
      */
-    private void keep(ByteBuffer more) {
+    private void appendInput(ByteBuffer more) {
         int left = in.remaining();
         int frame = left < 4 ? 0 : 4 + in.getInt(in.position());
         int needed = Math.max(frame, left + more.remaining());
-        smallReads = needed <= Buffers.USUAL ? smallReads + 1 : 0;
-        boolean wide = smallReads > SMALL_READS && in.capacity() > Buffers.USUAL;
-        if (needed > in.capacity() || wide) {
-            in = room(Math.max(needed, Buffers.USUAL)).put(in);
+        smallReads = needed <= BufferPool.DEFAULT_BYTES ? smallReads + 1 : 0;
+        boolean oversized = smallReads > SMALL_READS && in.capacity() > BufferPool.DEFAULT_BYTES;
+        if (needed > in.capacity() || oversized) {
+            in = allocate(Math.max(needed, BufferPool.DEFAULT_BYTES)).put(in);
         } else {
             in.compact();
         }
@@ -262,8 +262,8 @@ public final class Link {
 
     /** Lets the thread of the link send what is queued. */
     public void wake() {
-        wanted = true;
-        LockSupport.unpark(writes);
+        flushRequested = true;
+        LockSupport.unpark(writerThread);
     }
 
     /**
@@ -276,7 +276,7 @@ public final class Link {
             wake();
         } else if (!batching) {
             batching = true;
-            LockSupport.unpark(writes);
+            LockSupport.unpark(writerThread);
         }
     }
 
@@ -299,7 +299,7 @@ public final class Link {
     private void write() {
         becomeIoFlusher();
         while (!closed.get()) {
-            wanted = false;
+            flushRequested = false;
             boolean ours = true;
             while (ours && outbox.queued() > 0) {
                 ours = writeSome();
@@ -312,11 +312,13 @@ public final class Link {
     }
 
     private void awaitWork() {
-        while (!wanted && !batching && !closed.get()) {
+        while (!flushRequested && !batching && !closed.get()) {
             LockSupport.park(this);
         }
         long deadline = System.nanoTime() + BATCH_NANOS;
-        for (long left = BATCH_NANOS; left > 0 && !wanted; left = deadline - System.nanoTime()) {
+        for (long left = BATCH_NANOS;
+                left > 0 && !flushRequested;
+                left = deadline - System.nanoTime()) {
             LockSupport.parkNanos(this, left);
         }
         batching = false;
@@ -337,16 +339,16 @@ public final class Link {
         if (!writing.compareAndSet(false, true)) {
             return false;
         }
-        boolean room = false;
+        boolean writable = false;
         try {
-            ByteBuffer some = outbox.take();
-            if (some != null) {
+            ByteBuffer batch = outbox.take();
+            if (batch != null) {
                 if (compresses) {
-                    writer.compress(some, compression);
+                    writer.compress(batch, compression);
                 }
-                guard(some);
-                write(some);
-                room = outbox.sent(some);
+                guard(batch);
+                write(batch);
+                writable = outbox.sent(batch);
             }
         } catch (IOException failed) {
             close("" + failed.getMessage());
@@ -354,8 +356,8 @@ public final class Link {
             writingSince = 0;
             writing.set(false);
         }
-        if (room) {
-            user.roomMade();
+        if (writable) {
+            listener.writable();
         }
         if (finishing) {
             wake();
@@ -363,26 +365,26 @@ public final class Link {
         return true;
     }
 
-    private void guard(ByteBuffer some) {
-        int at = some.position();
-        while (at < some.limit()) {
-            at = writer.guard(some, at);
+    private void guard(ByteBuffer batch) {
+        int at = batch.position();
+        while (at < batch.limit()) {
+            at = writer.guard(batch, at);
         }
     }
 
-    private void write(ByteBuffer some) throws IOException {
+    private void write(ByteBuffer batch) throws IOException {
         writingSince = Math.max(1, System.nanoTime());
-        int end = some.limit();
-        traffic.out(some.remaining());
-        while (some.position() < end) {
-            some.limit(Math.min(end, some.position() + PIECE));
-            leaving.clear().put(some).flip();
-            while (leaving.hasRemaining()) {
-                if (channel.write(leaving) > 0) {
+        int end = batch.limit();
+        traffic.out(batch.remaining());
+        while (batch.position() < end) {
+            batch.limit(Math.min(end, batch.position() + IO_BUFFER_BYTES));
+            writeBuffer.clear().put(batch).flip();
+            while (writeBuffer.hasRemaining()) {
+                if (channel.write(writeBuffer) > 0) {
                     writingSince = Math.max(1, System.nanoTime());
                 }
             }
-            some.limit(end);
+            batch.limit(end);
         }
     }
 }

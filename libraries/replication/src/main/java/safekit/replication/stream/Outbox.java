@@ -18,8 +18,8 @@ import safekit.core.replication.FileId;
  * time may take frames.
  */
 public final class Outbox {
-    private static final int ROOM = 16 << 20;
-    private static final int BUSY = ROOM / 4;
+    private static final int CAPACITY = 16 << 20;
+    private static final int BUSY = CAPACITY / 4;
 
     /** Each payload is followed by this many bytes that protect the frame. */
     private static final int TRAILER = 16;
@@ -30,8 +30,8 @@ public final class Outbox {
 
     private final FrameWriter writer;
     private final int packet;
-    private final Buffers buffers = new Buffers(ROOM);
-    private final ArrayDeque<ByteBuffer> whole = new ArrayDeque<>();
+    private final BufferPool buffers = new BufferPool(CAPACITY);
+    private final ArrayDeque<ByteBuffer> filled = new ArrayDeque<>();
     private @Nullable ByteBuffer filling;
 
     /**
@@ -62,8 +62,8 @@ public final class Outbox {
     public synchronized void put(FrameType type, long session, long sequence, ByteBuffer payload) {
         if (!closed) {
             int bytes = payload.remaining();
-            room(type, session, sequence, bytes).put(payload);
-            grown(bytes);
+            reserve(type, session, sequence, bytes).put(payload);
+            addQueued(bytes);
         }
     }
 
@@ -81,25 +81,25 @@ public final class Outbox {
             return;
         }
         int bytes = WriteCodec.HEADER + length;
-        ByteBuffer out = room(FrameType.OPERATIONS, session, sequence, bytes);
+        ByteBuffer out = reserve(FrameType.OPERATIONS, session, sequence, bytes);
         WriteCodec.header(
                 out, file.number(), file.generation(), offset, seconds, nanos, false, length);
         int at = out.arrayOffset() + out.position();
         MemorySegment.copy(data, ValueLayout.JAVA_BYTE, 0, out.array(), at, length);
         out.position(out.position() + length);
-        grown(bytes);
+        addQueued(bytes);
     }
 
     /** Queues an acknowledgement. */
     public synchronized void acknowledge(long session, long received, long applied) {
         if (!closed) {
-            ByteBuffer out = room(FrameType.ACK, session, 0, ACK_BYTES);
+            ByteBuffer out = reserve(FrameType.ACK, session, 0, ACK_BYTES);
             AckCodec.write(out, received, applied, NO_SEQUENCES, NO_ERRORS);
-            grown(ACK_BYTES);
+            addQueued(ACK_BYTES);
         }
     }
 
-    private ByteBuffer room(FrameType type, long session, long sequence, int bytes) {
+    private ByteBuffer reserve(FrameType type, long session, long sequence, int bytes) {
         ByteBuffer out = filling;
         boolean operation = type == FrameType.OPERATIONS;
         boolean joins = open && operation && session == openSession && sequence == openNext;
@@ -110,15 +110,15 @@ public final class Outbox {
         closeFrame();
         int needed = FrameWriter.HEADER + bytes + TRAILER;
         if (out != null && out.remaining() < needed) {
-            whole.add(out);
+            filled.add(out);
             out = null;
         }
         if (out == null) {
-            out = buffers.take(needed);
+            out = buffers.acquire(needed);
             filling = out;
         }
         writer.begin(out, type, session, sequence);
-        grown(FrameWriter.HEADER);
+        addQueued(FrameWriter.HEADER);
         open = true;
         openSession = session;
         openNext = operation ? sequence + 1 : 0;
@@ -134,14 +134,14 @@ public final class Outbox {
         if (open && out != null) {
             int end = out.position();
             writer.close(out);
-            grown(out.position() - end);
+            addQueued(out.position() - end);
         }
         open = false;
     }
 
-    private synchronized void grown(int bytes) {
+    private synchronized void addQueued(int bytes) {
         queued += bytes;
-        wasFull |= queued > ROOM;
+        wasFull |= queued > CAPACITY;
         wasBusy |= queued > BUSY;
     }
 
@@ -151,12 +151,12 @@ public final class Outbox {
      */
     synchronized @Nullable ByteBuffer take() {
         ByteBuffer last = filling;
-        if (whole.isEmpty() && last != null) {
+        if (filled.isEmpty() && last != null) {
             closeFrame();
-            whole.add(last);
+            filled.add(last);
             filling = null;
         }
-        ByteBuffer oldest = whole.poll();
+        ByteBuffer oldest = filled.poll();
         if (oldest != null) {
             oldest.flip();
             queued -= oldest.remaining();
@@ -169,8 +169,8 @@ public final class Outbox {
      * be told.
      */
     synchronized boolean sent(ByteBuffer buffer) {
-        buffers.give(buffer);
-        boolean room = wasFull && queued <= ROOM / 2;
+        buffers.release(buffer);
+        boolean room = wasFull && queued <= CAPACITY / 2;
         boolean idle = wasBusy && queued <= BUSY / 2;
         wasFull &= !room;
         wasBusy &= !idle;
@@ -184,7 +184,7 @@ public final class Outbox {
 
     /** Whether the queue is full, so that callers who can wait should add nothing. */
     boolean full() {
-        return queued > ROOM;
+        return queued > CAPACITY;
     }
 
     /** Whether the queue is so long that only the application's changes should be added. */
@@ -195,7 +195,7 @@ public final class Outbox {
     /** Forgets everything that waits. From now on nothing is accepted. */
     synchronized void close() {
         closed = true;
-        whole.clear();
+        filled.clear();
         filling = null;
         open = false;
         queued = 0;

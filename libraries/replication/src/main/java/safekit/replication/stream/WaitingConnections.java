@@ -29,7 +29,7 @@ final class WaitingConnections {
     synchronized Optional<Handshake> add(Handshake handshake, ScheduledFuture<?> deadline)
             throws IOException, Refused {
         if (!waiting.isEmpty()) {
-            besides(handshake, waiting.getFirst().handshake);
+            checkAgainstWaiting(handshake, waiting.getFirst().handshake);
         }
         waiting.add(new Waiting(handshake, deadline));
         if (waiting.size() < handshake.lane().count()) {
@@ -48,7 +48,8 @@ final class WaitingConnections {
         return Optional.of(joined(all));
     }
 
-    private void besides(Handshake handshake, Handshake before) throws IOException, Refused {
+    private void checkAgainstWaiting(Handshake handshake, Handshake before)
+            throws IOException, Refused {
         if (!handshake.lane().besides(before.lane())) {
             if (!handshake.isLaterThan(before.called())) {
                 throw new Refused(Refusal.Reason.REPLAYED, "a later call is here already");
@@ -69,7 +70,7 @@ final class WaitingConnections {
                         .sorted(Comparator.comparingInt(one -> one.lane().place()))
                         .toList();
         List<SocketChannel> sockets = sorted.stream().map(Handshake::socket).toList();
-        return sorted.getFirst().over(Lanes.of(sockets));
+        return sorted.getFirst().withChannel(StripedChannel.of(sockets));
     }
 
     private static void close(List<Waiting> some) throws IOException {

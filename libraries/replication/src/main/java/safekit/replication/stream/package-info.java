@@ -4,7 +4,7 @@
  *
  * <p>An {@code Endpoint} accepts connections, and opens them in a {@code ConnectAttempt}. After
  * each {@code Handshake}, {@code WaitingConnections} collects the connections of a stream, and
- * {@code Lanes} combines them into the channel of a {@code Link}, which sends the frames in its
- * {@code Outbox}. {@code Connection} holds the current link.
+ * {@code StripedChannel} combines them into the channel of a {@code Link}, which sends the frames
+ * in its {@code Outbox}. {@code Connection} holds the current link.
  */
 package safekit.replication.stream;

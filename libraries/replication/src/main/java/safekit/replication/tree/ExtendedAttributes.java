@@ -36,11 +36,12 @@ public final class ExtendedAttributes {
     static List<ExtendedAttribute> of(int descriptor) throws IOException {
         var all = new ArrayList<ExtendedAttribute>();
         for (Bytes name : names(descriptor)) {
-            long room = Scratch.mine().value();
-            int length = LowerFile.extended(descriptor, name.toArray(), room, Scratch.VALUE_BYTES);
+            long buffer = Scratch.mine().value();
+            int length =
+                    LowerFile.extended(descriptor, name.toArray(), buffer, Scratch.VALUE_BYTES);
             if (length != -Errno.ENODATA) {
-                int bytes = (int) HandleTree.checkAct(length, words(name));
-                all.add(new ExtendedAttribute(name, Bytes.copyOf(Memory.bytesAt(room, bytes))));
+                int bytes = (int) HandleTree.checkCall(length, text(name));
+                all.add(new ExtendedAttribute(name, Bytes.copyOf(Memory.bytesAt(buffer, bytes))));
             }
         }
         if (all.size() > Limits.EXTENDED_COUNT || bytes(all) > Limits.DATA) {
@@ -75,15 +76,14 @@ public final class ExtendedAttributes {
         if (result >= 0) {
             return result;
         }
-        String what =
-                "the extended attribute %s of %d bytes".formatted(words(name), value.length());
-        return (int) HandleTree.checkAct(result, what);
+        String what = "the extended attribute %s of %d bytes".formatted(text(name), value.length());
+        return (int) HandleTree.checkCall(result, what);
     }
 
     /** Removes an attribute. An SELinux label that the kernel refuses to remove stays. */
     static int remove(int descriptor, Bytes name) throws IOException {
         int result = LowerFile.removeExtended(descriptor, name.toArray());
-        return keepsLabel(name, result) ? 0 : (int) HandleTree.checkAct(result, words(name));
+        return keepsLabel(name, result) ? 0 : (int) HandleTree.checkCall(result, text(name));
     }
 
     /**
@@ -91,26 +91,27 @@ public final class ExtendedAttributes {
      * can be set but never removed, also in permissive mode.
      */
     public static boolean keepsLabel(Bytes name, int result) {
-        return result == -Errno.EACCES && words(name).equals("security.selinux");
+        return result == -Errno.EACCES && text(name).equals("security.selinux");
     }
 
     private static List<Bytes> names(int descriptor) throws IOException {
-        long room = Scratch.mine().value();
+        long buffer = Scratch.mine().value();
         // Most files have none, and the kernel allocates as much memory as it is offered.
         int length =
-                LowerFile.extendedNames(descriptor, room, 0) == 0
+                LowerFile.extendedNames(descriptor, buffer, 0) == 0
                         ? 0
-                        : LowerFile.extendedNames(descriptor, room, Scratch.VALUE_BYTES);
+                        : LowerFile.extendedNames(descriptor, buffer, Scratch.VALUE_BYTES);
         var names = new ArrayList<Bytes>();
         if (length == -Errno.EOPNOTSUPP) {
             return names;
         }
-        byte[] all = Memory.bytesAt(room, (int) HandleTree.checkAct(length, "extended attributes"));
+        byte[] all =
+                Memory.bytesAt(buffer, (int) HandleTree.checkCall(length, "extended attributes"));
         int start = 0;
         for (int at = 0; at < all.length; at++) {
             if (all[at] == 0) {
                 var name = Bytes.copyOf(Arrays.copyOfRange(all, start, at));
-                if (!words(name).startsWith(FuseMount.OWN_ATTRIBUTES)) {
+                if (!text(name).startsWith(FuseMount.OWN_ATTRIBUTES)) {
                     names.add(name);
                 }
                 start = at + 1;
@@ -119,7 +120,7 @@ public final class ExtendedAttributes {
         return names;
     }
 
-    private static String words(Bytes name) {
+    private static String text(Bytes name) {
         return new String(name.toArray(), StandardCharsets.ISO_8859_1);
     }
 }

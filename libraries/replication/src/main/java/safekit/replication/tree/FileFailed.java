@@ -7,8 +7,8 @@ import safekit.core.replication.FileId;
 import safekit.linux.sys.CallFailed;
 
 /**
- * Thrown when something cannot be done with a replicated file. {@link Causes} adds the path of the
- * file.
+ * Thrown when something cannot be done with a replicated file. {@link FailureMessages} adds the
+ * path of the file.
  */
 public final class FileFailed extends IOException {
     private static final long serialVersionUID = 1;
@@ -17,14 +17,19 @@ public final class FileFailed extends IOException {
     private final transient @Nullable Object where;
 
     /** The part of the file that is concerned, such as an extended attribute; may be empty. */
-    private final String act;
+    private final String subject;
 
     private final String reason;
     private final int errno;
 
     /** Describes a system call that has failed with this error. */
-    FileFailed(@Nullable Object where, String act, int errno) {
-        this(where, act, (act.isEmpty() ? "" : act + ": ") + CallFailed.text(errno), errno, null);
+    FileFailed(@Nullable Object where, String subject, int errno) {
+        this(
+                where,
+                subject,
+                (subject.isEmpty() ? "" : subject + ": ") + CallFailed.text(errno),
+                errno,
+                null);
     }
 
     /** Describes a name that is not as it should be. */
@@ -34,20 +39,20 @@ public final class FileFailed extends IOException {
 
     private FileFailed(
             @Nullable Object where,
-            String act,
+            String subject,
             String reason,
             int errno,
             @Nullable IOException cause) {
         super(where == null ? reason : where + ": " + reason, cause);
         this.where = where;
-        this.act = act;
+        this.subject = subject;
         this.reason = reason;
         this.errno = errno;
     }
 
     /** Returns this failure with the file added, unless it names a file or name already. */
     FileFailed at(FileId file) {
-        return where == null ? new FileFailed(file, act, reason, errno, this) : this;
+        return where == null ? new FileFailed(file, subject, reason, errno, this) : this;
     }
 
     /** The file, or the directory of the name; null when nobody said which. */
@@ -60,13 +65,13 @@ public final class FileFailed extends IOException {
     }
 
     /** What follows the path of {@link #file}, empty unless a name failed. */
-    String below() {
+    String nameSuffix() {
         return where instanceof Entry entry ? "/" + entry.name() : "";
     }
 
     /** The part of the file that is concerned; empty for the file as a whole. */
-    String act() {
-        return act;
+    String subject() {
+        return subject;
     }
 
     /** What went wrong, without the file. */

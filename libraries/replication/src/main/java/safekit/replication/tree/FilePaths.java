@@ -41,15 +41,15 @@ public final class FilePaths {
     /**
      * The path of an open file, as the kernel tells it. Empty when it is too long for the kernel.
      */
-    static byte[] place(int descriptor) throws IOException {
+    static byte[] kernelPath(int descriptor) throws IOException {
         Scratch scratch = Scratch.mine();
-        long room = scratch.value();
+        long buffer = scratch.value();
         long link = scratch.descriptorPath(descriptor);
-        int length = Directories.readLink(Files.NO_DIRECTORY, link, room, Scratch.PATH_BYTES);
+        int length = Directories.readLink(Files.NO_DIRECTORY, link, buffer, Scratch.PATH_BYTES);
         if (length == -Errno.ENAMETOOLONG) {
             return new byte[0];
         }
-        return Memory.bytesAt(room, (int) HandleTree.checkAct(length, "/proc/self/fd"));
+        return Memory.bytesAt(buffer, (int) HandleTree.checkCall(length, "/proc/self/fd"));
     }
 
     /**
@@ -57,25 +57,29 @@ public final class FilePaths {
      * a name that no longer exists, the kernel appends "(deleted)", even if the file has other
      * names. A real name may have that suffix too.
      */
-    Optional<Path> of(TreeAccess tree, FileId file, byte[] root, byte[] place) throws IOException {
-        Optional<Path> said = below(FileId.root(HandleTree.directory(file)), root, place);
-        int end = place.length - DELETED.length;
+    Optional<Path> of(TreeAccess tree, FileId file, byte[] root, byte[] kernelPath)
+            throws IOException {
+        Optional<Path> reported = below(FileId.root(HandleTree.directory(file)), root, kernelPath);
+        int end = kernelPath.length - DELETED.length;
         boolean doubtful =
-                end > 0 && Arrays.equals(DELETED, Arrays.copyOfRange(place, end, place.length));
-        boolean right = said.isPresent() && (!doubtful || leads(tree, said.get(), file));
-        return right ? said : search(tree, file);
+                end > 0
+                        && Arrays.equals(
+                                DELETED, Arrays.copyOfRange(kernelPath, end, kernelPath.length));
+        boolean right = reported.isPresent() && (!doubtful || leadsTo(tree, reported.get(), file));
+        return right ? reported : search(tree, file);
     }
 
-    private static Optional<Path> below(FileId rootId, byte[] root, byte[] place) {
+    private static Optional<Path> below(FileId rootId, byte[] root, byte[] kernelPath) {
         int start = root.length == 1 ? 1 : root.length + 1;
         boolean below =
-                place.length > start && Arrays.equals(root, Arrays.copyOf(place, root.length));
-        List<Name> names = below ? names(place, start) : List.of();
+                kernelPath.length > start
+                        && Arrays.equals(root, Arrays.copyOf(kernelPath, root.length));
+        List<Name> names = below ? names(kernelPath, start) : List.of();
         return names.isEmpty() ? Optional.empty() : Optional.of(new Path(rootId, names));
     }
 
     /** Finds the file with this path. */
-    public static Optional<FileId> at(TreeAccess tree, Path path) throws IOException {
+    public static Optional<FileId> resolve(TreeAccess tree, Path path) throws IOException {
         FileId at = path.root();
         for (Name name : path.names()) {
             Optional<TreeAccess.Node> node = tree.lookup(at, name);
@@ -87,23 +91,24 @@ public final class FilePaths {
         return Optional.of(at);
     }
 
-    private static boolean leads(TreeAccess tree, Path way, FileId file) throws IOException {
-        return at(tree, way).filter(file::equals).isPresent();
+    private static boolean leadsTo(TreeAccess tree, Path relativePath, FileId file)
+            throws IOException {
+        return resolve(tree, relativePath).filter(file::equals).isPresent();
     }
 
     /**
      * Splits a kernel path into names. Returns none if the suffix "(deleted)" makes a name too
      * long.
      */
-    private static List<Name> names(byte[] place, int start) {
+    private static List<Name> names(byte[] kernelPath, int start) {
         var names = new ArrayList<Name>();
         int from = start;
-        for (int i = start; i <= place.length; i++) {
+        for (int i = start; i <= kernelPath.length; i++) {
             if (i - from > Name.MAX) {
                 return List.of();
             }
-            if (i == place.length || place[i] == '/') {
-                names.add(Name.of(Arrays.copyOfRange(place, from, i)));
+            if (i == kernelPath.length || kernelPath[i] == '/') {
+                names.add(Name.of(Arrays.copyOfRange(kernelPath, from, i)));
                 from = i + 1;
             }
         }
@@ -120,13 +125,13 @@ public final class FilePaths {
             return Optional.empty();
         }
         Path before = found.get(file);
-        if (before != null && leads(tree, before, file)) {
+        if (before != null && leadsTo(tree, before, file)) {
             return Optional.of(before);
         }
         FileId root = FileId.root(HandleTree.directory(file));
-        Optional<Path> way = search(tree, root, file);
-        way.ifPresent(path -> found.put(file, path));
-        return way;
+        Optional<Path> relativePath = search(tree, root, file);
+        relativePath.ifPresent(path -> found.put(file, path));
+        return relativePath;
     }
 
     /**

@@ -49,12 +49,12 @@ public abstract class ForwardingTree implements TreeAccess {
     }
 
     @Override
-    public Names list(FileId directory, @Nullable Name beyond, int most) throws IOException {
-        return below.list(directory, beyond, most);
+    public Names list(FileId directory, @Nullable Name after, int limit) throws IOException {
+        return below.list(directory, after, limit);
     }
 
     @Override
-    public void visit(FileId directory, LongPredicate wanted, Visit visit) throws IOException {
+    public void visit(FileId directory, LongPredicate wanted, Visitor visit) throws IOException {
         below.visit(directory, wanted, visit);
     }
 

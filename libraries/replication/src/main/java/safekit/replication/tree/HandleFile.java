@@ -31,28 +31,28 @@ record HandleFile(FileId file, int descriptor) implements TreeAccess.OpenFile {
     @Override
     public int read(long offset, ByteBuffer into) throws IOException {
         int start = into.position();
-        long room = Scratch.mine().value();
+        long buffer = Scratch.mine().value();
         while (into.hasRemaining()) {
             int want = Math.min(into.remaining(), Scratch.VALUE_BYTES);
             long at = offset + into.position() - start;
-            int got = (int) HandleTree.check(Files.read(descriptor, room, want, at), file);
+            int got = (int) HandleTree.check(Files.read(descriptor, buffer, want, at), file);
             if (got == 0) {
                 break;
             }
-            into.put(Memory.segment(room, got).asByteBuffer());
+            into.put(Memory.segment(buffer, got).asByteBuffer());
         }
         return into.position() - start;
     }
 
     @Override
     public void write(long offset, ByteBuffer from) throws IOException {
-        long room = Scratch.mine().value();
+        long buffer = Scratch.mine().value();
         long at = offset;
         while (from.hasRemaining()) {
             int piece = Math.min(from.remaining(), Scratch.VALUE_BYTES);
-            var segment = Memory.segment(room, piece);
+            var segment = Memory.segment(buffer, piece);
             segment.asByteBuffer().put(from.slice(from.position(), piece));
-            long done = HandleTree.check(LowerFile.write(descriptor, room, piece, at), file);
+            long done = HandleTree.check(LowerFile.write(descriptor, buffer, piece, at), file);
             if (done == 0) {
                 throw new FileFailed(file, "nothing could be written", Errno.EIO);
             }

@@ -38,7 +38,7 @@ public final class HandleTree implements TreeAccess {
             Set.of(Errno.ENOENT, Errno.ESTALE, Errno.ENOTDIR);
     private static final int DIRECTORY_SHIFT = 56;
     private static final long INODE = (1L << DIRECTORY_SHIFT) - 1;
-    private static final int PIECE = 1 << 20;
+    private static final int LISTING_BYTES = 1 << 20;
 
     static final ThreadLocal<FileStatus> STATUS = ThreadLocal.withInitial(FileStatus::new);
     private static final ThreadLocal<DirectoryEntries> ENTRIES =
@@ -113,26 +113,26 @@ public final class HandleTree implements TreeAccess {
      * Returns the result of a system call, or fails with its error without naming a file, which
      * only the caller knows.
      */
-    static long checkAct(long result, String act) throws IOException {
+    static long checkCall(long result, String action) throws IOException {
         if (result == -Errno.ENOENT || result == -Errno.ESTALE) {
-            throw new NoSuchFileException(act);
+            throw new NoSuchFileException(action);
         }
         if (result < 0) {
-            throw new FileFailed(null, act, (int) -result);
+            throw new FileFailed(null, action, (int) -result);
         }
         return result;
     }
 
-    private interface Act<T> {
+    private interface Action<T> {
         T on(int descriptor) throws IOException;
     }
 
-    private <T> T open(FileId file, int flags, Act<T> act) throws IOException {
+    private <T> T open(FileId file, int flags, Action<T> action) throws IOException {
         int all = flags | OpenFlags.NO_FOLLOW | OpenFlags.CLOSE_ON_EXEC;
         int descriptor = tree(file).open(lower(file), all);
         check(descriptor, file);
         try {
-            return act.on(descriptor);
+            return action.on(descriptor);
         } catch (FileFailed failed) {
             throw failed.at(file);
         } finally {
@@ -140,8 +140,8 @@ public final class HandleTree implements TreeAccess {
         }
     }
 
-    private <T> T reference(FileId file, Act<T> act) throws IOException {
-        return open(file, OpenFlags.PATH, act);
+    private <T> T reference(FileId file, Action<T> action) throws IOException {
+        return open(file, OpenFlags.PATH, action);
     }
 
     @Override
@@ -184,15 +184,15 @@ public final class HandleTree implements TreeAccess {
     }
 
     @Override
-    public Names list(FileId directory, @Nullable Name beyond, int most) throws IOException {
-        var names = new NameSelection(beyond, most);
+    public Names list(FileId directory, @Nullable Name after, int limit) throws IOException {
+        var names = new NameSelection(after, limit);
         int flags = OpenFlags.DIRECTORY | OpenFlags.NO_ATIME;
         return open(
                 directory,
                 flags,
                 descriptor -> {
                     DirectoryEntries entries = ENTRIES.get();
-                    check(entries.start(descriptor, 0, PIECE), directory);
+                    check(entries.start(descriptor, 0, LISTING_BYTES), directory);
                     while (check(entries.next(), directory) > 0) {
                         if (!entries.isDot()) {
                             names.add(Name.of(entries.name()));
@@ -203,7 +203,7 @@ public final class HandleTree implements TreeAccess {
     }
 
     @Override
-    public void visit(FileId directory, LongPredicate wanted, Visit visit) throws IOException {
+    public void visit(FileId directory, LongPredicate wanted, Visitor visit) throws IOException {
         long top = (long) directory(directory) << DIRECTORY_SHIFT;
         open(
                 directory,
@@ -211,7 +211,7 @@ public final class HandleTree implements TreeAccess {
                 descriptor -> {
                     DirectoryEntries entries = VISITED.get();
                     VISITED.remove(); // The visitor may visit another directory meanwhile.
-                    check(entries.start(descriptor, 0, PIECE), directory);
+                    check(entries.start(descriptor, 0, LISTING_BYTES), directory);
                     boolean more = true;
                     while (more && check(entries.next(), directory) > 0) {
                         int type = entries.type() << 12;
@@ -230,14 +230,14 @@ public final class HandleTree implements TreeAccess {
         if (file.isRoot()) {
             return Optional.of(new Path(file, List.of()));
         }
-        byte[] root = FilePaths.place(trees.get(directory(file)).descriptor());
-        byte[] place;
+        byte[] root = FilePaths.kernelPath(trees.get(directory(file)).descriptor());
+        byte[] kernelPath;
         try {
-            place = reference(file, FilePaths::place);
+            kernelPath = reference(file, FilePaths::kernelPath);
         } catch (NoSuchFileException gone) {
             return Optional.empty();
         }
-        return paths.of(this, file, root, place);
+        return paths.of(this, file, root, kernelPath);
     }
 
     @Override
@@ -245,10 +245,10 @@ public final class HandleTree implements TreeAccess {
         return reference(
                 link,
                 descriptor -> {
-                    long room = Scratch.mine().value();
+                    long buffer = Scratch.mine().value();
                     long length =
-                            check(LowerFile.readLink(descriptor, room, Scratch.PATH_BYTES), link);
-                    return Bytes.copyOf(Memory.bytesAt(room, (int) length));
+                            check(LowerFile.readLink(descriptor, buffer, Scratch.PATH_BYTES), link);
+                    return Bytes.copyOf(Memory.bytesAt(buffer, (int) length));
                 });
     }
 

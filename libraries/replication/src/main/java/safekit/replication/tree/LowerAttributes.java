@@ -32,7 +32,7 @@ final class LowerAttributes {
             boolean equal = (mask & Operation.Mask.EQUAL) == Operation.Mask.EQUAL;
             result =
                     equal
-                            ? makeOwner(descriptor, uid, gid)
+                            ? setOwnerKeepingCapabilities(descriptor, uid, gid)
                             : LowerFile.setOwner(descriptor, uid, gid);
         }
         boolean symlink = (attributes.mode() & TreeAccess.Modes.TYPE) == TreeAccess.Modes.SYMLINK;
@@ -54,21 +54,21 @@ final class LowerAttributes {
                 modify ? attributes.modified().nanos() : omit);
     }
 
-    private static int makeOwner(int descriptor, int uid, int gid) {
+    private static int setOwnerKeepingCapabilities(int descriptor, int uid, int gid) {
         FileStatus now = HandleTree.STATUS.get();
         int known = LowerFile.access(descriptor, now);
         if (known != 0 || (now.uid == uid && now.gid == gid)) {
             return known;
         }
-        long room = Scratch.mine().value();
-        int length = LowerFile.extended(descriptor, CAPABILITY, room, Scratch.VALUE_BYTES);
+        long buffer = Scratch.mine().value();
+        int length = LowerFile.extended(descriptor, CAPABILITY, buffer, Scratch.VALUE_BYTES);
         if (length == -Errno.ENODATA || length == -Errno.EOPNOTSUPP) {
             return LowerFile.setOwner(descriptor, uid, gid);
         }
         if (length < 0) {
             return length;
         }
-        byte[] capability = Memory.bytesAt(room, length);
+        byte[] capability = Memory.bytesAt(buffer, length);
         int result = LowerFile.setOwner(descriptor, uid, gid);
         return result < 0 ? result : LowerFile.setExtended(descriptor, CAPABILITY, capability, 0);
     }

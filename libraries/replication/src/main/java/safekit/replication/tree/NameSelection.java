@@ -11,28 +11,28 @@ import safekit.core.replication.Name;
  * directory need not fit into memory.
  */
 final class NameSelection {
-    private final @Nullable Name beyond;
-    private final int most;
+    private final @Nullable Name after;
+    private final int limit;
     private final List<Name> names = new ArrayList<>();
     private @Nullable Name bound;
 
     /**
-     * Prepares to select at most {@code most} names.
+     * Prepares to select at most {@code limit} names.
      *
-     * @param beyond names up to this one are not wanted; null = all are
+     * @param after names up to this one are not wanted; null = all are
      */
-    NameSelection(@Nullable Name beyond, int most) {
-        this.beyond = beyond;
-        this.most = most;
+    NameSelection(@Nullable Name after, int limit) {
+        this.after = after;
+        this.limit = limit;
     }
 
     void add(Name name) {
         boolean wanted =
-                (beyond == null || name.compareTo(beyond) > 0)
+                (after == null || name.compareTo(after) > 0)
                         && (bound == null || name.compareTo(bound) < 0);
         if (wanted) {
             names.add(name);
-            if (names.size() >= 2L * most) {
+            if (names.size() >= 2L * limit) {
                 cut();
             }
         }
@@ -40,8 +40,8 @@ final class NameSelection {
 
     private void cut() {
         names.sort(null);
-        if (names.size() > most) {
-            names.subList(most, names.size()).clear();
+        if (names.size() > limit) {
+            names.subList(limit, names.size()).clear();
             bound = names.getLast();
         }
     }

@@ -107,23 +107,23 @@ public interface TreeAccess {
     record Names(List<Name> names, @Nullable Name end) {}
 
     /**
-     * Lists at most {@code most} names of a directory in order, after {@code beyond} or from the
+     * Lists at most {@code limit} names of a directory in order, after {@code after} or from the
      * beginning.
      */
-    Names list(FileId directory, @Nullable Name beyond, int most) throws IOException;
+    Names list(FileId directory, @Nullable Name after, int limit) throws IOException;
 
     /** Like {@link #list(FileId, Name, int)}, but a directory that was removed is empty. */
-    default Names listIfExists(FileId directory, @Nullable Name beyond, int most)
+    default Names listIfExists(FileId directory, @Nullable Name after, int limit)
             throws IOException {
         try {
-            return list(directory, beyond, most);
+            return list(directory, after, limit);
         } catch (NoSuchFileException gone) {
             return new Names(List.of(), null);
         }
     }
 
     /** Receives each name of a directory, and returns whether to continue. */
-    interface Visit {
+    interface Visitor {
         boolean name(Name name) throws IOException;
     }
 
@@ -131,7 +131,7 @@ public interface TreeAccess {
      * Visits the names of all directories, and of the files with a wanted number, in any order. The
      * files themselves are not examined, so there may be names that {@link #lookup} does not know.
      */
-    void visit(FileId directory, LongPredicate wanted, Visit visit) throws IOException;
+    void visit(FileId directory, LongPredicate wanted, Visitor visit) throws IOException;
 
     /** All names in a directory, sorted. */
     default List<Name> list(FileId directory) throws IOException {

@@ -8,14 +8,14 @@ import safekit.core.protocol.wire.Signal;
 import safekit.linux.concurrent.Threads;
 import safekit.replication.primary.Sender;
 import safekit.replication.resync.Cancelled;
-import safekit.replication.resync.Pieces;
-import safekit.replication.secondary.FoundDifferences;
+import safekit.replication.resync.StepRunner;
+import safekit.replication.secondary.VerificationResults;
 import safekit.replication.settings.CopySettings;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
 import safekit.replication.stream.Encoding;
 import safekit.replication.stream.Link;
-import safekit.replication.tree.Causes;
+import safekit.replication.tree.FailureMessages;
 import safekit.replication.tree.TreeAccess;
 
 /**
@@ -27,7 +27,7 @@ public final class Verifications {
     private final TreeAccess tree;
     private final ReplicationSettings settings;
     private final Report report;
-    private final FoundDifferences found = new FoundDifferences();
+    private final VerificationResults found = new VerificationResults();
 
     /** The verification that runs on this primary, or null; guarded by the sender's lock. */
     private @Nullable Verifier running;
@@ -41,7 +41,7 @@ public final class Verifications {
     }
 
     /** What the secondary found. */
-    public FoundDifferences found() {
+    public VerificationResults results() {
         return found;
     }
 
@@ -51,7 +51,7 @@ public final class Verifications {
      *
      * @param session in which this node follows the primary, 0 = none
      */
-    public String ask(@Nullable Link link, long session) {
+    public String request(@Nullable Link link, long session) {
         if (session == 0 || link == null) {
             return "this node does not follow a primary";
         }
@@ -59,23 +59,23 @@ public final class Verifications {
         if (number == 0) {
             return "a verification is running already";
         }
-        var question = new Signal.Verify(number);
-        link.put(question.type(), session, 0, Encoding.of(question));
+        var request = new Signal.Verify(number);
+        link.put(request.type(), session, 0, Encoding.of(request));
         return "";
     }
 
     /** Called on the primary when the secondary asks for a verification. */
-    public void asked(long number) {
+    public void requested(long number) {
         sender.lock.lock();
         try {
             long session = sender.session();
-            if (!sender.forwards() || sender.known.lenient() || running != null) {
+            if (!sender.isReplicating() || sender.known.isResyncing() || running != null) {
                 sender.put(new Signal.Verified(number, 0, 0, "the primary cannot compare now"));
                 return;
             }
             CopySettings how = settings.copy();
-            var pieces = new Pieces(sender, session, how.timeoutNanos());
-            var verifier = new Verifier(sender, tree, pieces, how);
+            var steps = new StepRunner(sender, session, how.timeoutNanos());
+            var verifier = new Verifier(sender, tree, steps, how);
             running = verifier;
             Threads.start("replication verifies", () -> run(verifier, number));
         } finally {
@@ -90,7 +90,7 @@ public final class Verifications {
         } catch (Cancelled over) {
             result = new Signal.Verified(number, 0, 0, "the session is over");
         } catch (IOException failed) {
-            String why = new Causes(tree, report::path).of(failed);
+            String why = new FailureMessages(tree, report::path).of(failed);
             report.note("the verification failed: " + why);
             result = new Signal.Verified(number, 0, 0, "the primary: " + why);
         } catch (RuntimeException
@@ -98,11 +98,11 @@ public final class Verifications {
             report.note("the verification failed: " + trace(bug));
             result = new Signal.Verified(number, 0, 0, "the primary failed: " + bug);
         }
-        Signal.Verified said = result;
+        Signal.Verified outcome = result;
         sender.locked(
                 () -> {
                     running = null;
-                    sender.put(said);
+                    sender.put(outcome);
                 });
     }
 
@@ -124,7 +124,7 @@ public final class Verifications {
     }
 
     /** Called on the secondary when the primary has compared everything. */
-    public void verified(Signal.Verified said) {
-        found.done(said.number(), said.files(), said.bytes(), said.problem());
+    public void verified(Signal.Verified outcome) {
+        found.done(outcome.number(), outcome.files(), outcome.bytes(), outcome.problem());
     }
 }

@@ -14,9 +14,9 @@ import safekit.replication.primary.ChangeLocks;
 import safekit.replication.primary.Sender;
 import safekit.replication.resync.Cancelled;
 import safekit.replication.resync.DirectoryListing;
-import safekit.replication.resync.OpenQuestions;
-import safekit.replication.resync.Pieces;
-import safekit.replication.resync.Readers;
+import safekit.replication.resync.PendingRequests;
+import safekit.replication.resync.ReaderPool;
+import safekit.replication.resync.StepRunner;
 import safekit.replication.settings.CopySettings;
 import safekit.replication.tree.TreeAccess;
 
@@ -27,33 +27,33 @@ import safekit.replication.tree.TreeAccess;
  * answers come on the thread that reads the stream.
  */
 final class Verifier {
-    private static final int NAMES = 16_384;
-    private static final int TOGETHER = 16;
-    private static final long LOOK = 1_000_000_000;
+    private static final int NAMES_PER_PAGE = 16_384;
+    private static final int BATCH_FILES = 16;
+    private static final long POLL_NANOS = 1_000_000_000;
 
     /** A name, and the position in its file from which on data is compared. */
-    record Spot(FileId directory, Optional<Name> name, FileId file, long offset) {}
+    record Position(FileId directory, Optional<Name> name, FileId file, long offset) {}
 
     private final Sender sender;
     private final TreeAccess tree;
-    private final Pieces pieces;
-    private final OpenQuestions questions;
-    private final VerifiedFile reader;
+    private final StepRunner steps;
+    private final PendingRequests requests;
+    private final VerificationReader reader;
     private final FileQueue directories = new FileQueue();
     private long files;
     private long bytes;
 
-    Verifier(Sender sender, TreeAccess tree, Pieces pieces, CopySettings settings) {
+    Verifier(Sender sender, TreeAccess tree, StepRunner steps, CopySettings settings) {
         this.sender = sender;
         this.tree = tree;
-        this.pieces = pieces;
-        questions = new OpenQuestions(settings.timeoutNanos());
-        reader = new VerifiedFile(tree, settings.zoneBytes());
+        this.steps = steps;
+        requests = new PendingRequests(settings.timeoutNanos());
+        reader = new VerificationReader(tree, settings.zoneBytes());
     }
 
     /** Called when the secondary has compared something. The caller holds the sender's lock. */
     void answered(Signal.Differences answer) {
-        questions.answered(answer);
+        requests.answered(answer);
     }
 
     /** Compares everything. Returns what to tell the secondary at the end. */
@@ -70,21 +70,21 @@ final class Verifier {
     }
 
     private void directory(FileId directory) throws IOException, Cancelled {
-        var listing = new DirectoryListing(sender, tree, pieces, directory, NAMES);
-        sender.withLock(() -> sender.known.lists(listing::named));
+        var listing = new DirectoryListing(sender, tree, steps, directory, NAMES_PER_PAGE);
+        sender.withLock(() -> sender.known.setNameListener(listing::nameCreated));
         try {
             boolean more = true;
             while (more) {
                 more = part(directory, listing);
             }
         } finally {
-            sender.withLock(() -> sender.known.lists(_ -> {}));
+            sender.withLock(() -> sender.known.setNameListener(_ -> {}));
         }
-        spots(List.of(new Spot(directory, Optional.empty(), directory, 0)));
+        compareFiles(List.of(new Position(directory, Optional.empty(), directory, 0)));
     }
 
     private boolean part(FileId directory, DirectoryListing listing) throws IOException, Cancelled {
-        var spots = new ArrayList<Spot>();
+        var positions = new ArrayList<Position>();
         var differs = new boolean[1];
         var range = new ArrayList<Optional<Name>>();
         boolean more =
@@ -94,22 +94,23 @@ final class Verifier {
                             range.add(Optional.ofNullable(to));
                             names(directory, range, false, names, differs);
                             for (int i = 0; i < nodes.size(); i++) {
-                                found(directory, names.get(i), nodes.get(i), spots);
+                                found(directory, names.get(i), nodes.get(i), positions);
                             }
                         });
-        answers();
+        awaitAnswers();
         if (differs[0]) {
-            namesAgain(directory, range);
+            recheckNames(directory, range);
         }
-        spots(spots);
+        compareFiles(positions);
         return more;
     }
 
-    private void found(FileId directory, Name name, TreeAccess.Node node, List<Spot> spots) {
+    private void found(
+            FileId directory, Name name, TreeAccess.Node node, List<Position> positions) {
         if (node.directory()) {
             directories.add(node.id());
         } else {
-            spots.add(new Spot(directory, Optional.of(name), node.id(), 0));
+            positions.add(new Position(directory, Optional.of(name), node.id(), 0));
             files++;
         }
     }
@@ -126,104 +127,107 @@ final class Verifier {
             boolean[] differs) {
         var operation =
                 new Operation.VerifyNames(directory, range.get(0), range.get(1), again, names);
-        questions.ask(sender.internal(operation), answer -> differs[0] = !bits(answer).isEmpty());
+        requests.register(
+                sender.sendInternal(operation), answer -> differs[0] = !bits(answer).isEmpty());
     }
 
     private static BitSet bits(Signal.Differences answer) {
         return BitSet.valueOf(answer.differing().toArray());
     }
 
-    private void namesAgain(FileId directory, List<Optional<Name>> range)
+    private void recheckNames(FileId directory, List<Optional<Name>> range)
             throws IOException, Cancelled {
         Name from = range.get(0).orElse(null);
-        pieces.held(
+        steps.readAndSend(
                 List.of(ChangeLocks.Hold.names()),
                 () -> reader.names(directory, from, range.get(1).orElse(null)),
                 names -> {
                     var exact = List.of(range.get(0), Optional.ofNullable(names.end()));
                     names(directory, exact, true, names.names(), new boolean[1]);
                 });
-        answers();
+        awaitAnswers();
     }
 
     // ---- files
 
-    private void spots(List<Spot> spots) throws IOException, Cancelled {
-        var again = new ArrayList<Spot>();
-        for (int from = 0; from < spots.size(); from += TOGETHER) {
-            var some = spots.subList(from, Math.min(spots.size(), from + TOGETHER));
-            for (Spot rest : zones(some, false, again)) {
-                toTheEnd(rest, again);
+    private void compareFiles(List<Position> positions) throws IOException, Cancelled {
+        var again = new ArrayList<Position>();
+        for (int from = 0; from < positions.size(); from += BATCH_FILES) {
+            var some = positions.subList(from, Math.min(positions.size(), from + BATCH_FILES));
+            for (Position rest : compareZones(some, false, again)) {
+                compareRest(rest, again);
             }
         }
-        answers();
-        for (Spot spot : again) {
-            zones(List.of(spot), true, new ArrayList<>());
+        awaitAnswers();
+        for (Position position : again) {
+            compareZones(List.of(position), true, new ArrayList<>());
         }
-        answers();
+        awaitAnswers();
     }
 
     /** Compares the rest of a large file, zone by zone. */
-    private void toTheEnd(Spot from, List<Spot> differing) throws IOException, Cancelled {
-        List<Spot> rest = List.of(from);
+    private void compareRest(Position from, List<Position> differing)
+            throws IOException, Cancelled {
+        List<Position> rest = List.of(from);
         while (!rest.isEmpty()) {
-            rest = zones(rest, false, differing);
+            rest = compareZones(rest, false, differing);
         }
     }
 
     /** Compares one zone of each file. Returns where the longer files continue. */
-    private List<Spot> zones(List<Spot> spots, boolean again, List<Spot> differing)
+    private List<Position> compareZones(
+            List<Position> positions, boolean again, List<Position> differing)
             throws IOException, Cancelled {
         var holds = new ArrayList<ChangeLocks.Hold>();
         holds.add(ChangeLocks.Hold.names());
-        spots.forEach(spot -> holds.add(ChangeLocks.Hold.whole(spot.file)));
-        var rest = new ArrayList<Spot>();
-        room();
-        pieces.held(
+        positions.forEach(position -> holds.add(ChangeLocks.Hold.whole(position.file)));
+        var rest = new ArrayList<Position>();
+        awaitCapacity();
+        steps.readAndSend(
                 holds,
                 () -> {
-                    for (Spot spot : spots) {
-                        sender.sendTimes(spot.file);
+                    for (Position position : positions) {
+                        sender.sendTimes(position.file);
                     }
                 },
-                () -> reader.read(spots, again),
+                () -> reader.read(positions, again),
                 read -> {
-                    for (VerifiedFile.Read one : read) {
-                        ask(one, differing);
+                    for (VerificationReader.Read one : read) {
+                        sendComparison(one, differing);
                         one.rest().ifPresent(rest::add);
                     }
                 });
         return rest;
     }
 
-    private void ask(VerifiedFile.Read read, List<Spot> differing) {
+    private void sendComparison(VerificationReader.Read read, List<Position> differing) {
         bytes += read.operation().again() ? 0 : read.bytes();
-        questions.ask(
-                sender.internal(read.operation()),
+        requests.register(
+                sender.sendInternal(read.operation()),
                 answer -> {
                     if (!bits(answer).isEmpty()) {
-                        differing.add(read.spot());
+                        differing.add(read.position());
                     }
                 });
     }
 
     // ---- answers
 
-    private void room() throws IOException, Cancelled {
-        await(questions::room);
+    private void awaitCapacity() throws IOException, Cancelled {
+        await(requests::hasCapacity);
     }
 
-    private void answers() throws IOException, Cancelled {
-        await(questions::allAnswered);
+    private void awaitAnswers() throws IOException, Cancelled {
+        await(requests::allAnswered);
     }
 
-    private void await(Readers.Condition condition) throws IOException, Cancelled {
+    private void await(ReaderPool.Condition condition) throws IOException, Cancelled {
         sender.lock.lock();
         try {
-            pieces.alive(true);
+            steps.checkActive(true);
             while (!condition.holds()) {
-                boolean _ = sender.await(System.nanoTime() + LOOK);
-                pieces.alive(true);
+                boolean _ = sender.await(System.nanoTime() + POLL_NANOS);
+                steps.checkActive(true);
             }
         } finally {
             sender.lock.unlock();

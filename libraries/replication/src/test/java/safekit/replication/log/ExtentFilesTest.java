@@ -33,14 +33,14 @@ class ExtentFilesTest {
             for (int number = 2; number <= 4; number++) {
                 assertThat(files.begin(number, CHANGE)).isEqualTo(CHANGE);
             }
-            assertThat(files.read(1).facts()).isEqualTo(CHANGE);
+            assertThat(files.read(1).records()).isEqualTo(CHANGE);
 
             assertThat(files.begin(5, CHANGE)).isEqualTo(EVERYTHING);
             assertThat(files.append(CHANGE)).isEqualTo(EVERYTHING);
             assertThat(files.exists(5)).isTrue();
             assertThat(files.read(5).everything()).isTrue();
 
-            files.keep(List.of(5));
+            files.retainOnly(List.of(5));
             fill();
             assertThat(files.begin(6, CHANGE)).isEqualTo(CHANGE);
         } finally {
@@ -61,7 +61,7 @@ class ExtentFilesTest {
             files.begin(number, List.of());
         }
         files.close();
-        assertThat(files.read(1).facts()).isEqualTo(CHANGE);
+        assertThat(files.read(1).records()).isEqualTo(CHANGE);
     }
 
     private void fill() throws IOException {

@@ -10,9 +10,9 @@ class ChangeLocksTest {
 
     @Test
     void a_checkpoint_waits_for_the_changes_that_began_before_it_only() {
-        ChangeLocks.One before = begun(Change.Kind.CREATE);
+        ChangeLocks.PendingChange before = begun(Change.Kind.CREATE);
         long asked = changeLocks.begun();
-        ChangeLocks.One after = begun(Change.Kind.CREATE);
+        ChangeLocks.PendingChange after = begun(Change.Kind.CREATE);
         assertThat(changeLocks.endedUpTo(asked)).isFalse();
         changeLocks.end(before);
         assertThat(changeLocks.endedUpTo(asked)).isTrue();
@@ -20,11 +20,11 @@ class ChangeLocksTest {
         assertThat(changeLocks.endedUpTo(asked)).isTrue();
         changeLocks.end(after);
         changeLocks.end(before);
-        assertThat(changeLocks.empty()).isTrue();
+        assertThat(changeLocks.isIdle()).isTrue();
     }
 
-    private ChangeLocks.One begun(Change.Kind kind) {
-        ChangeLocks.One one = changeLocks.of(new Change());
+    private ChangeLocks.PendingChange begun(Change.Kind kind) {
+        ChangeLocks.PendingChange one = changeLocks.of(new Change());
         one.kind = kind;
         changeLocks.begin(one);
         return one;

@@ -15,8 +15,8 @@ class BandwidthLimitTest {
         long begun = now;
         long sent = 0;
         for (int i = 0; i < 200; i++) {
-            now += pace.reserve(pace.piece(1 << 20));
-            sent += pace.piece(1 << 20);
+            now += pace.reserve(pace.chunkSize(1 << 20));
+            sent += pace.chunkSize(1 << 20);
             now += TimeUnit.MILLISECONDS.toNanos(50);
         }
         double seconds = (now - begun) / 1e9;
@@ -35,14 +35,14 @@ class BandwidthLimitTest {
     void without_a_limit_nothing_waits_and_pieces_are_large() {
         var pace = new BandwidthLimit(0, () -> now);
         assertThat(pace.reserve(1L << 40)).isZero();
-        assertThat(pace.piece(1 << 20)).isEqualTo(1 << 20);
+        assertThat(pace.chunkSize(1 << 20)).isEqualTo(1 << 20);
     }
 
     @Test
     void a_slow_copy_sends_small_pieces() {
-        assertThat(new BandwidthLimit(100_000, () -> now).piece(1 << 20)).isEqualTo(64 << 10);
-        assertThat(new BandwidthLimit(1_000_000, () -> now).piece(1 << 20))
+        assertThat(new BandwidthLimit(100_000, () -> now).chunkSize(1 << 20)).isEqualTo(64 << 10);
+        assertThat(new BandwidthLimit(1_000_000, () -> now).chunkSize(1 << 20))
                 .isEqualTo(3 * (64 << 10));
-        assertThat(new BandwidthLimit(1_000_000, () -> now).piece(4096)).isEqualTo(4096);
+        assertThat(new BandwidthLimit(1_000_000, () -> now).chunkSize(4096)).isEqualTo(4096);
     }
 }

@@ -39,7 +39,8 @@ class ApplierTest {
         Files.createFile(directory.resolve("old/file"));
         var tree = new HandleTree(List.of(LowerTree.open(directory)));
         var applier =
-                new Applier(tree, false, OverwriteListener.NONE, _ -> {}, new FoundDifferences());
+                new Applier(
+                        tree, false, OverwriteListener.NONE, _ -> {}, new VerificationResults());
         var from = new FileId(1, 1);
         var to = new FileId(2, 1);
         FileId root = FileId.root(0);
@@ -69,7 +70,8 @@ class ApplierTest {
         Files.createFile(directory.resolve("file"));
         var tree = new HandleTree(List.of(LowerTree.open(directory)));
         var applier =
-                new Applier(tree, false, OverwriteListener.NONE, _ -> {}, new FoundDifferences());
+                new Applier(
+                        tree, false, OverwriteListener.NONE, _ -> {}, new VerificationResults());
         var file = new FileId(1, 1);
         FileId root = FileId.root(0);
         var at = new Moment(1000, 0);
@@ -98,7 +100,7 @@ class ApplierTest {
         byte[] way = "d".getBytes(UTF_8);
         new MovedNames(tree, Exclusions.NONE, each -> fail("nothing differs, not " + each))
                 .visit(node.id(), way, way);
-        new Applier(tree, true, OverwriteListener.NONE, _ -> {}, new FoundDifferences())
+        new Applier(tree, true, OverwriteListener.NONE, _ -> {}, new VerificationResults())
                 .removeAll(top, node);
         assertThat(directory).isEmptyDirectory();
     }

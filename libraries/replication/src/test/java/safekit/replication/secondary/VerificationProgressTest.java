@@ -11,7 +11,7 @@ class VerificationProgressTest {
 
     @Test
     void each_verification_counts_from_zero() {
-        var found = new FoundDifferences();
+        var found = new VerificationResults();
         long first = found.begin();
         found.compared(1, 1 << 20);
         assertThat(found.progress(CopyEstimate.UNKNOWN).percent()).isEqualTo(-1);

@@ -44,9 +44,9 @@ class FilePathsTest {
 
     private Optional<List<Name>> path(FileId file) throws IOException {
         int descriptor = lower.open(file.number(), file.generation(), OpenFlags.PATH);
-        byte[] root = FilePaths.place(lower.descriptor());
+        byte[] root = FilePaths.kernelPath(lower.descriptor());
         try {
-            byte[] place = FilePaths.place(descriptor);
+            byte[] place = FilePaths.kernelPath(descriptor);
             return paths.of(counted.access, file, root, place)
                     .map(safekit.core.replication.Path::names);
         } finally {
@@ -83,7 +83,7 @@ class FilePathsTest {
             Files.createFile(directory.resolve("other" + i));
         }
         Files.createFile(directory.resolve("file"));
-        FileId file = FilePaths.at(counted.access, way("a", "b", "file")).orElseThrow();
+        FileId file = FilePaths.resolve(counted.access, way("a", "b", "file")).orElseThrow();
         counted.reset();
         assertThat(paths.search(counted.access, file)).contains(way("a", "b", "file"));
         assertThat(counted.count("lookup")).isEqualTo(3);

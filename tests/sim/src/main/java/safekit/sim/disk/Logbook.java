@@ -104,8 +104,8 @@ public final class Logbook {
         for (int place : change.places()) {
             if (Layout.name(place) && change.kind() == Layout.Kind.WRITTEN) {
                 var name = Optional.of(Layout.entry(place));
-                tracker.made(disk.names.under(place), name);
-                everFresh.made(disk.names.under(place), Optional.empty());
+                tracker.fileCreated(disk.names.under(place), name);
+                everFresh.fileCreated(disk.names.under(place), Optional.empty());
             }
         }
     }
@@ -131,9 +131,9 @@ public final class Logbook {
         }
         Extents content = disk.logs.containsKey(log) ? read(log) : new Extents();
         disk.logs.put(log, new LogFile(log));
-        disk.log(log).append(content.facts());
+        disk.log(log).append(content.records());
         var next = fresh(log);
-        next.logged(log, content.facts());
+        next.logged(log, content.records());
         for (int other : tracker.logs()) {
             if (other != log && other != 0) {
                 next.restore(other, tracker.union(List.of(other)));
@@ -157,7 +157,7 @@ public final class Logbook {
         FineMap next = fine == null ? saved(own, log) : fine;
         disk.fineMap = new byte[0];
         fine = next == null ? new FineMap(Layout.EXTENT, EXTENTS_MAX, older) : next;
-        fine.beyond(older);
+        fine.setUnknown(older);
     }
 
     private @Nullable FineMap saved(GenerationRecord own, int log) {
@@ -176,10 +176,10 @@ public final class Logbook {
         return own.logValid() && own.consistent() && own.standing() == Standing.SOLE;
     }
 
-    private static FineMapFile.Belonging belonging(GenerationRecord own, int without) {
+    private static FineMapFile.Identity belonging(GenerationRecord own, int without) {
         var logs = new ArrayList<>(own.logs().changes());
         logs.remove(Integer.valueOf(without));
-        return new FineMapFile.Belonging(own.id(), logs);
+        return new FineMapFile.Identity(own.id(), logs);
     }
 
     /** Saves the map of changed blocks when a node that serves alone stops in order. */
@@ -202,7 +202,7 @@ public final class Logbook {
     /** Keeps only the logs that the generation record names. */
     public void keep(GenerationRecord kept) {
         List<Integer> named = kept.logs().all();
-        tracker.keep(named);
+        tracker.retainOnly(named);
         disk.logs.keySet().removeIf(log -> log != tracker.current() && !named.contains(log));
     }
 
@@ -227,10 +227,10 @@ public final class Logbook {
     public Set<Integer> toCopy(GenerationComparison.Copy copy, Logs logs, Frame.Logs receiver) {
         boolean counts = obeys.test(DataRule.RECEIVERS_ACTIVITY_COUNTS);
         var theirs =
-                new ResyncPlan.Knowledge(
+                new ResyncPlan.NodeLogs(
                         receiver.changes(), counts ? receiver.activity() : new Extents());
         var changes = copy == GenerationComparison.Copy.SINCE_POINT ? logs.point() : logs.changes();
-        var mine = new ResyncPlan.Knowledge(union(changes), union(logs.activity()));
+        var mine = new ResyncPlan.NodeLogs(union(changes), union(logs.activity()));
         var plan = ResyncPlan.of(copy, mine, theirs);
         var places = new TreeSet<>(Layout.places(plan, disk.names));
         var receivers = new Extents();

@@ -14,7 +14,7 @@ record ArpRules(Plan plan, StringBuilder text) {
      * The nftables expression that matches an ARP request or neighbour solicitation for this
      * address.
      */
-    static String question(IpAddress address) {
+    static String requestFor(IpAddress address) {
         return address.isSix()
                 ? "icmpv6 type nd-neighbor-solicit @th,64,128 " + hex(address)
                 : "arp daddr ip " + address;

@@ -19,7 +19,7 @@ public final class Flows {
     static int owner(List<Plan> plans, IntFunction<Buckets> owners, PinnedConnection connection) {
         for (Plan plan : plans) {
             for (Plan.Rule rule : plan.rules()) {
-                if (rule.speaksOf(connection)) {
+                if (rule.matches(connection)) {
                     byte[] key =
                             rule.filter() == Group.Filter.ON_PORT
                                     ? bytes(connection.clientPort())
@@ -34,11 +34,11 @@ public final class Flows {
 
     /**
      * Whether this node answers a client that asks for the MAC address of a virtual IP address; see
-     * {@link Plan#asked}.
+     * {@link Plan#arpGroup}.
      */
     public static boolean answers(
             Plan plan, List<Buckets> owners, IpAddress address, IpAddress asker) {
-        int group = plan.asked(address);
+        int group = plan.arpGroup(address);
         return group >= 0
                 && owners.get(group).owner(BucketHash.bucket(bytes(asker), plan.seed()))
                         == plan.self();

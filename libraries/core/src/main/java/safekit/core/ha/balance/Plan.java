@@ -46,7 +46,7 @@ public record Plan(
     public record Rule(
             IpAddress address, int port, Group.Protocol protocol, Group.Filter filter, int group) {
 
-        boolean speaksOf(PinnedConnection connection) {
+        boolean matches(PinnedConnection connection) {
             return protocol == Group.Protocol.TCP
                     && address.equals(connection.address())
                     && (port == 0 || port == connection.port());
@@ -65,7 +65,7 @@ public record Plan(
      * The group that decides which node answers when a client asks for the MAC address of this
      * virtual IP address; -1 when all nodes answer.
      */
-    int asked(IpAddress address) {
+    int arpGroup(IpAddress address) {
         return rules.stream()
                 .filter(rule -> rule.protocol() == Group.Protocol.ARP)
                 .filter(rule -> rule.address().equals(address))

@@ -19,7 +19,7 @@ import safekit.core.config.module.address.Group;
  * <p>Nodes are counted from 1 here, because the mark of a new packet is 0.
  */
 public final class Tables {
-    private static final String BEGINS = "tcp flags & (fin | syn | rst | ack) == syn";
+    private static final String TCP_SYN = "tcp flags & (fin | syn | rst | ack) == syn";
     private static final String FOUR = "ip daddr . tcp dport . ip saddr . tcp sport";
     private static final String SIX = "ip6 daddr . tcp dport . ip6 saddr . tcp sport";
 
@@ -28,7 +28,7 @@ public final class Tables {
      * and anybody can send them. Path MTU discovery needs one error for each client behind a small
      * MTU, and another if the first is lost.
      */
-    private static final String MOST_ERRORS = "200/second burst 200 packets";
+    private static final String ICMP_ERROR_LIMIT = "200/second burst 200 packets";
 
     private static final String REMEMBERED = "flags dynamic, timeout; timeout 60s;";
 
@@ -155,8 +155,8 @@ public final class Tables {
         line("  goto new%d".formatted(group));
         line(" }");
         line(" chain tcp%d {".formatted(group));
-        line("  %s meta mark @moving%d goto begin%d".formatted(BEGINS, group, group));
-        line("  %s goto new%d".formatted(BEGINS, group));
+        line("  %s meta mark @moving%d goto begin%d".formatted(TCP_SYN, group, group));
+        line("  %s goto new%d".formatted(TCP_SYN, group));
         line("  %s @begun4 goto new%d".formatted(FOUR, group));
         line("  %s @begun6 goto new%d".formatted(SIX, group));
         line("  goto old%d".formatted(group));
@@ -190,7 +190,7 @@ public final class Tables {
      */
     private void kept(String flow, String family) {
         String node = "meta mark set %s map @kept%s".formatted(flow, family);
-        line("  %1$s %2$s update @again%3$s { %4$s }".formatted(BEGINS, node, family, flow));
+        line("  %1$s %2$s update @again%3$s { %4$s }".formatted(TCP_SYN, node, family, flow));
         line("  %s %s != @again%s goto deliver".formatted(node, flow, family));
     }
 
@@ -271,7 +271,7 @@ public final class Tables {
     private void errors() {
         line(" chain errors {");
         line("  ether saddr @peers accept");
-        line("  limit rate over %s counter accept".formatted(MOST_ERRORS));
+        line("  limit rate over %s counter accept".formatted(ICMP_ERROR_LIMIT));
         for (int node = 0; node < plan.nodes(); node++) {
             if (node != plan.self()) {
                 line(
@@ -286,14 +286,14 @@ public final class Tables {
     // ---- the hook
 
     private void ingress() {
-        plan.addresses().forEach(this::questions);
+        plan.addresses().forEach(this::arpRequests);
         line(" chain ingress {");
         line(
                 "  type filter hook ingress device \"%s\" priority -500; policy accept;"
                         .formatted(plan.device()));
         for (IpAddress address : plan.addresses()) {
-            if (plan.directed() && plan.asked(address) >= 0) {
-                line("  %s goto asked_%s".formatted(ArpRules.question(address), named(address)));
+            if (plan.directed() && plan.arpGroup(address) >= 0) {
+                line("  %s goto asked_%s".formatted(ArpRules.requestFor(address), named(address)));
             } else if (!plan.directed() && !address.isSix()) {
                 line(
                         "  arp daddr ip %s ether daddr %s meta pkttype set host"
@@ -314,8 +314,8 @@ public final class Tables {
      * ARP requests and neighbour solicitations: only the node that owns the client's bucket
      * replies.
      */
-    private void questions(IpAddress address) {
-        int group = plan.asked(address);
+    private void arpRequests(IpAddress address) {
+        int group = plan.arpGroup(address);
         if (!plan.directed() || group < 0) {
             return;
         }

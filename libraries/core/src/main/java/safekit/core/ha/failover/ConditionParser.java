@@ -3,7 +3,7 @@ package safekit.core.ha.failover;
 import java.util.List;
 import safekit.core.ha.failover.Expression.Compare;
 import safekit.core.ha.failover.Expression.Relation;
-import safekit.core.ha.failover.RuleParser.Unreadable;
+import safekit.core.ha.failover.RuleParser.SyntaxError;
 import safekit.core.ha.failover.RuleScanner.Kind;
 import safekit.core.ha.failover.RuleScanner.Token;
 
@@ -45,34 +45,34 @@ final class ConditionParser {
     }
 
     /** Reads a whole condition. */
-    Expression condition() throws Unreadable {
+    Expression condition() throws SyntaxError {
         Token first = tokens.peek();
-        return truth(either(), first);
+        return asCondition(disjunction(), first);
     }
 
-    private Operand either() throws Unreadable {
+    private Operand disjunction() throws SyntaxError {
         Token first = tokens.peek();
-        Operand left = both();
+        Operand left = conjunction();
         while (tokens.accept(Kind.SYMBOL, "||")) {
             Token second = tokens.peek();
-            Expression right = truth(both(), second);
-            left = new Operand.Condition(Expression.or(truth(left, first), right));
+            Expression right = asCondition(conjunction(), second);
+            left = new Operand.Condition(Expression.or(asCondition(left, first), right));
         }
         return left;
     }
 
-    private Operand both() throws Unreadable {
+    private Operand conjunction() throws SyntaxError {
         Token first = tokens.peek();
         Operand left = comparison();
         while (tokens.accept(Kind.SYMBOL, "&&")) {
             Token second = tokens.peek();
-            Expression right = truth(comparison(), second);
-            left = new Operand.Condition(Expression.and(truth(left, first), right));
+            Expression right = asCondition(comparison(), second);
+            left = new Operand.Condition(Expression.and(asCondition(left, first), right));
         }
         return left;
     }
 
-    private Operand comparison() throws Unreadable {
+    private Operand comparison() throws SyntaxError {
         Token first = tokens.peek();
         Operand left = operand();
         while (true) {
@@ -91,7 +91,7 @@ final class ConditionParser {
 
     private Expression compare(
             Operand left, Token first, Relation relation, Operand right, Token second)
-            throws Unreadable {
+            throws SyntaxError {
         if (left instanceof Operand.State && !(right instanceof Operand.State)) {
             return compare(right, second, relation, left, first);
         }
@@ -101,7 +101,7 @@ final class ConditionParser {
             }
             if (right instanceof Operand.Resource(var other)) {
                 if (pattern.isWildcard() && other.isWildcard()) {
-                    throw new Unreadable(
+                    throw new SyntaxError(
                             second, "one resource, because the other side means many", List.of());
                 }
                 return other.isWildcard()
@@ -109,13 +109,13 @@ final class ConditionParser {
                         : new Expression.Match(pattern, relation, other);
             }
         }
-        return new Expression.Alike(truth(left, first), relation, truth(right, second));
+        return new Expression.Alike(asCondition(left, first), relation, asCondition(right, second));
     }
 
-    private Operand operand() throws Unreadable {
+    private Operand operand() throws SyntaxError {
         Token at = tokens.peek();
         if (++operands > OPERANDS_MAX || depth >= DEPTH_MAX) {
-            throw new Unreadable(
+            throw new SyntaxError(
                     at.offset(),
                     "a condition is too long",
                     "at most %d operands, and %d parentheses within each other"
@@ -125,10 +125,10 @@ final class ConditionParser {
         try {
             if (tokens.accept(Kind.SYMBOL, "!")) {
                 Token negated = tokens.peek();
-                return new Operand.Condition(new Expression.Not(truth(operand(), negated)));
+                return new Operand.Condition(new Expression.Not(asCondition(operand(), negated)));
             }
             if (tokens.accept(Kind.SYMBOL, "(")) {
-                Operand inner = either();
+                Operand inner = disjunction();
                 tokens.expect(Kind.SYMBOL, ")");
                 return inner;
             }
@@ -138,12 +138,12 @@ final class ConditionParser {
         }
     }
 
-    private Operand atom(Token at) throws Unreadable {
+    private Operand atom(Token at) throws SyntaxError {
         if (at.kind() == Kind.QUOTED && !at.text().isBlank()) {
             return new Operand.State(tokens.take().text());
         }
         if (at.kind() != Kind.WORD) {
-            throw new Unreadable(at, OPERAND_EXPECTED, List.of());
+            throw new SyntaxError(at, OPERAND_EXPECTED, List.of());
         }
         tokens.take();
         if (Expression.STATES.contains(at.text())) {
@@ -156,7 +156,7 @@ final class ConditionParser {
         }
         ResourcePattern pattern = ResourcePattern.read(at.text());
         if (pattern == null) {
-            throw new Unreadable(at, OPERAND_EXPECTED, Expression.STATES);
+            throw new SyntaxError(at, OPERAND_EXPECTED, Expression.STATES);
         }
         return new Operand.Resource(pattern);
     }
@@ -165,13 +165,13 @@ final class ConditionParser {
      * Takes an operand where only a condition makes sense: a resource alone means that it is up, a
      * state alone is an error.
      */
-    private static Expression truth(Operand operand, Token at) throws Unreadable {
+    private static Expression asCondition(Operand operand, Token at) throws SyntaxError {
         return switch (operand) {
             case Operand.Condition(var expression) -> expression;
             case Operand.Resource(var pattern) ->
                     new Compare(pattern, Relation.EQUAL, Resources.UP);
             case Operand.State(var value) ->
-                    throw new Unreadable(
+                    throw new SyntaxError(
                             at.offset(),
                             "found the state '" + value + "' where a condition belongs",
                             "a state is compared with a resource, as in tcp.web == " + value);

@@ -40,7 +40,7 @@ public final class FailoverMachine {
     /** What the machine remembers between two evaluations. */
     public sealed interface State {
         /** The state before the first evaluation, which is due at once. */
-        State INITIAL = new Calm(Long.MIN_VALUE);
+        State INITIAL = new Idle(Long.MIN_VALUE);
 
         /**
          * When the next evaluation is due. An earlier call of {@link #step} decides only what has
@@ -50,7 +50,7 @@ public final class FailoverMachine {
     }
 
     /** No rule was true at the last evaluation. */
-    public record Calm(long nextMillis) implements State {}
+    public record Idle(long nextMillis) implements State {}
 
     /** This rule won at the last evaluation, and at all others since {@code sinceMillis}. */
     public record Pending(long nextMillis, RuleAction action, String label, long sinceMillis)
@@ -155,7 +155,7 @@ public final class FailoverMachine {
     }
 
     private Step after(long nowMillis, Verdict verdict) {
-        return new Step(new Calm(nowMillis + periodMillis), verdict);
+        return new Step(new Idle(nowMillis + periodMillis), verdict);
     }
 
     private Stream<Rule> enabledRules(boolean checkersOn) {

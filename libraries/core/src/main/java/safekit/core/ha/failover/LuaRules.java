@@ -26,7 +26,7 @@ public final class LuaRules {
 
     private final String text;
     private final LuaSandbox sandbox = new LuaSandbox();
-    private final List<Made> made = new ArrayList<>();
+    private final List<UnlabelledRule> made = new ArrayList<>();
     private final List<Placed> statements = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
 
@@ -34,14 +34,14 @@ public final class LuaRules {
      * A rule without a label: what {@code if_then} returns to the Lua text. Rules are numbered in
      * the order of the calls.
      */
-    private static final class Made {
+    private static final class UnlabelledRule {
         private final int number;
         private final int line;
         private final Expression condition;
         private final RuleAction action;
         private boolean used;
 
-        Made(int number, int line, Expression condition, RuleAction action) {
+        UnlabelledRule(int number, int line, Expression condition, RuleAction action) {
             this.number = number;
             this.line = line;
             this.condition = condition;
@@ -76,7 +76,7 @@ public final class LuaRules {
         }
         try {
             sandbox.run(text);
-        } catch (LuaStopped stopped) {
+        } catch (LuaFailure stopped) {
             problem(stopped.line(), true, stopped.reason(), "");
             return;
         }
@@ -116,8 +116,8 @@ public final class LuaRules {
         if (made.size() == RULES_MAX) {
             throw new IllegalArgumentException("more than " + RULES_MAX + " rules");
         }
-        Made rule =
-                new Made(
+        UnlabelledRule rule =
+                new UnlabelledRule(
                         made.size(),
                         sandbox.line(),
                         new Compare(pattern, Relation.EQUAL, state),
@@ -135,7 +135,7 @@ public final class LuaRules {
             throw new IllegalArgumentException(
                     "found " + arguments.getFirst() + " behind Rules +, expected a table of rules");
         }
-        record Entry(String label, Made rule) {}
+        record Entry(String label, UnlabelledRule rule) {}
         List<Entry> entries = new ArrayList<>();
         Rule.Group group = Rule.Group.USER;
         for (Map.Entry<?, ?> each : table.entrySet()) {
@@ -146,7 +146,7 @@ public final class LuaRules {
                 }
                 group = Rule.Group.CHECKER;
             } else if (each.getKey() instanceof String label
-                    && each.getValue() instanceof Made rule) {
+                    && each.getValue() instanceof UnlabelledRule rule) {
                 entries.add(new Entry(label(label), rule));
             } else {
                 throw new IllegalArgumentException(
@@ -158,9 +158,9 @@ public final class LuaRules {
                 Comparator.comparingInt((Entry each) -> each.rule().number)
                         .thenComparing(Entry::label));
         for (Entry each : entries) {
-            Made rule = each.rule();
+            UnlabelledRule rule = each.rule();
             rule.used = true;
-            say(new Rule(each.label(), group, rule.condition, rule.action), rule.line);
+            addStatement(new Rule(each.label(), group, rule.condition, rule.action), rule.line);
         }
         return this;
     }
@@ -169,7 +169,7 @@ public final class LuaRules {
         if (arguments.size() != 1) {
             throw new IllegalArgumentException("Rules.disable(\"label\") has one argument");
         }
-        say(new Statement.Disable(label(arguments.getFirst().toString())), sandbox.line());
+        addStatement(new Statement.Disable(label(arguments.getFirst().toString())), sandbox.line());
         return null;
     }
 
@@ -181,7 +181,7 @@ public final class LuaRules {
         return label;
     }
 
-    private void say(Statement statement, int line) {
+    private void addStatement(Statement statement, int line) {
         if (statements.size() == RULES_MAX) {
             throw new IllegalArgumentException("more than " + RULES_MAX + " rules");
         }

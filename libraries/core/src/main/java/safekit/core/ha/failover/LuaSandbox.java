@@ -64,7 +64,7 @@ final class LuaSandbox {
      */
     private static final List<String> PATTERNS = List.of("dump", "find", "gmatch", "gsub", "match");
 
-    private static final List<String> CHANCE = List.of("random", "randomseed");
+    private static final List<String> RANDOM_FUNCTIONS = List.of("random", "randomseed");
     private static final List<String> TABLES = List.of("insert", "remove", "sort");
 
     private final Limits limits = new Limits();
@@ -94,7 +94,7 @@ final class LuaSandbox {
         globals.set("string", strings(globals.get("string")));
         globals.set("table", tables(globals.get("table")));
         forbid(globals, "", NOT_SAFE);
-        forbid(globals.get("math"), "math.", CHANCE);
+        forbid(globals.get("math"), "math.", RANDOM_FUNCTIONS);
         forbid(globals.get("string"), "string.", PATTERNS);
     }
 
@@ -138,7 +138,7 @@ final class LuaSandbox {
     }
 
     /** Runs a Lua text. */
-    void run(String text) throws LuaStopped {
+    void run(String text) throws LuaFailure {
         // luaj keeps the methods of strings in a static field.
         synchronized (LuaSandbox.class) {
             LuaTable methods = new LuaTable();
@@ -151,10 +151,10 @@ final class LuaSandbox {
                 String message = String.valueOf(error.getMessage()).strip();
                 Matcher parts = MESSAGE.matcher(message);
                 throw parts.matches()
-                        ? new LuaStopped(Integer.parseInt(parts.group(1)), parts.group(2).strip())
-                        : new LuaStopped(1, message);
+                        ? new LuaFailure(Integer.parseInt(parts.group(1)), parts.group(2).strip())
+                        : new LuaFailure(1, message);
             } catch (StackOverflowError deep) {
-                throw new LuaStopped(1, "the text is nested too deeply");
+                throw new LuaFailure(1, "the text is nested too deeply");
             } finally {
                 LuaString.s_metatable = null;
             }

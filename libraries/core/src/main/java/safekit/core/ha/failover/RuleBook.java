@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
  * Not thread-safe.
  */
 public final class RuleBook {
-    private final Wanted wanted;
+    private final Wanted listener;
     private RuleSet rules;
     private FailoverMachine machine;
-    private FailoverMachine.State memory = FailoverMachine.State.INITIAL;
+    private FailoverMachine.State state = FailoverMachine.State.INITIAL;
     private String waiting = "";
     private List<Assignment> assignments;
     private String awaited = "";
@@ -47,9 +47,9 @@ public final class RuleBook {
     }
 
     /** The rules of a module that starts. */
-    public RuleBook(RuleSet rules, Wanted wanted) {
+    public RuleBook(RuleSet rules, Wanted listener) {
         this.rules = rules;
-        this.wanted = wanted;
+        this.listener = listener;
         assignments = rules.assignments();
         machine = machine(rules);
     }
@@ -84,36 +84,36 @@ public final class RuleBook {
             boolean checkersOn) {
         Situation situation = situation(starting, ready);
         FailoverMachine.Step step =
-                machine.step(memory, nowMillis, situation, checkersOn, resources);
-        memory = step.state();
+                machine.step(state, nowMillis, situation, checkersOn, resources);
+        state = step.state();
         Verdict verdict = step.verdict();
         if (verdict instanceof Verdict.Act act) {
-            tell(act, resources);
+            reportCause(act, resources);
             if (act.action() == RuleAction.wakeup) {
                 // Report untested resources first, so that they hold the start once the rule
                 // releases it.
                 verdict =
-                        machine.step(memory, nowMillis, Situation.STARTING, checkersOn, resources)
+                        machine.step(state, nowMillis, Situation.STARTING, checkersOn, resources)
                                 .verdict();
-                awaits(verdict);
+                reportAwaited(verdict);
             }
             apply(situation, act);
         }
         // After apply has reported the wait rule; otherwise nothing would hold the start in
         // between.
-        awaits(verdict);
+        reportAwaited(verdict);
         boolean forces = assignments.stream().anyMatch(each -> each.condition().holds(resources));
         if (forces != forced) {
             forced = forces;
-            wanted.forceUptodate(forces);
+            listener.forceUptodate(forces);
         }
     }
 
-    private void awaits(Verdict verdict) {
+    private void reportAwaited(Verdict verdict) {
         String awaits = awaited(verdict);
         if (!awaits.equals(awaited)) {
             awaited = awaits;
-            wanted.untested(awaits);
+            listener.untested(awaits);
         }
     }
 
@@ -127,7 +127,7 @@ public final class RuleBook {
      * Names the resources of this node that the rule looks at: the latest change of one of them
      * explains what happens now.
      */
-    private void tell(Verdict.Act act, Resources resources) {
+    private void reportCause(Verdict.Act act, Resources resources) {
         boolean wakes = act.action() == RuleAction.wakeup;
         List<String> names =
                 rules.rules().stream()
@@ -140,7 +140,7 @@ public final class RuleBook {
                         .filter(pattern -> !pattern.remote())
                         .flatMap(pattern -> resources.matching(pattern).keySet().stream())
                         .toList();
-        wanted.because(act, names);
+        listener.because(act, names);
     }
 
     private void apply(Situation situation, Verdict.Act act) {
@@ -148,9 +148,9 @@ public final class RuleBook {
         boolean holds = situation == Situation.STARTING && act.action() == RuleAction.wait;
         if (wakes || holds) {
             waiting = wakes ? "" : act.label();
-            wanted.waitRule(waiting);
+            listener.waitRule(waiting);
         } else {
-            wanted.act(act.action(), act.label());
+            listener.act(act.action(), act.label());
         }
     }
 

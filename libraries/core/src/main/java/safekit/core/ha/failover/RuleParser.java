@@ -29,19 +29,19 @@ public final class RuleParser {
     private Token token;
 
     /** Thrown where a statement cannot be understood. */
-    static final class Unreadable extends Exception {
+    static final class SyntaxError extends Exception {
         private static final long serialVersionUID = 1;
         private final transient Problem problem;
 
-        Unreadable(Token at, String expected, List<String> known) {
+        SyntaxError(Token at, String expected, List<String> known) {
             this(new Problem(at.offset(), true, at.shown(), expected, at.text(), known));
         }
 
-        Unreadable(int offset, String what, String expected) {
+        SyntaxError(int offset, String what, String expected) {
             this(new Problem(offset, true, what, expected, "", List.of()));
         }
 
-        private Unreadable(Problem problem) {
+        private SyntaxError(Problem problem) {
             super(problem.what(), null, false, false);
             this.problem = problem;
         }
@@ -65,7 +65,7 @@ public final class RuleParser {
         int offset = token.offset();
         try {
             statements.add(new Placed(statement(), offset));
-        } catch (Unreadable unreadable) {
+        } catch (SyntaxError unreadable) {
             problems.add(unreadable.problem);
             while (token.kind() != Kind.END && !accept(Kind.SYMBOL, ";")) {
                 take();
@@ -73,7 +73,7 @@ public final class RuleParser {
         }
     }
 
-    private Statement statement() throws Unreadable {
+    private Statement statement() throws SyntaxError {
         Token first = word(Statement.LABEL_EXPECTED + ", as in label: if (...) then restart();");
         boolean prefix = token.kind() == Kind.WORD && !token.text().startsWith(":");
         if (prefix && first.text().equals(Statement.DISABLE)) {
@@ -93,13 +93,13 @@ public final class RuleParser {
     }
 
     /** Reads {@code label: if} with any blanks between. A label may contain colons itself. */
-    private String labelAndIf(Token first) throws Unreadable {
+    private String labelAndIf(Token first) throws SyntaxError {
         boolean apart = token.kind() == Kind.WORD && token.text().startsWith(":");
         String words = first.text() + (apart ? take().text() : "");
         int colon = words.lastIndexOf(':');
         String behind = words.substring(colon + 1);
         if (colon <= 0 || !(behind.isEmpty() || behind.equals("if"))) {
-            throw new Unreadable(token, "':' after the label " + first.text(), List.of());
+            throw new SyntaxError(token, "':' after the label " + first.text(), List.of());
         }
         if (behind.isEmpty()) {
             expect(Kind.WORD, "if");
@@ -107,15 +107,15 @@ public final class RuleParser {
         return label(new Token(Kind.WORD, words.substring(0, colon), first.offset()));
     }
 
-    private static String label(Token word) throws Unreadable {
+    private static String label(Token word) throws SyntaxError {
         if (!Statement.LABEL.matcher(word.text()).matches()) {
-            throw new Unreadable(word, Statement.LABEL_EXPECTED, List.of());
+            throw new SyntaxError(word, Statement.LABEL_EXPECTED, List.of());
         }
         return word.text();
     }
 
     private Statement action(String label, boolean checker, Expression condition)
-            throws Unreadable {
+            throws SyntaxError {
         Token action = word(ACTION_EXPECTED);
         if (action.text().equals(Assignment.RESOURCE) && !checker) {
             expect(Kind.SYMBOL, "=");
@@ -123,7 +123,7 @@ public final class RuleParser {
             return new Assignment(label, condition, Assignment.RESOURCE, Resources.UP);
         }
         if (!ACTIONS.contains(action.text())) {
-            throw new Unreadable(action, ACTION_EXPECTED, ACTIONS);
+            throw new SyntaxError(action, ACTION_EXPECTED, ACTIONS);
         }
         expect(Kind.SYMBOL, "(");
         expect(Kind.SYMBOL, ")");
@@ -154,15 +154,15 @@ public final class RuleParser {
         return there;
     }
 
-    void expect(Kind kind, String text) throws Unreadable {
+    void expect(Kind kind, String text) throws SyntaxError {
         if (!accept(kind, text)) {
-            throw new Unreadable(token, "'" + text + "'", List.of(text));
+            throw new SyntaxError(token, "'" + text + "'", List.of(text));
         }
     }
 
-    private Token word(String expected) throws Unreadable {
+    private Token word(String expected) throws SyntaxError {
         if (token.kind() != Kind.WORD) {
-            throw new Unreadable(token, expected, List.of());
+            throw new SyntaxError(token, expected, List.of());
         }
         return take();
     }

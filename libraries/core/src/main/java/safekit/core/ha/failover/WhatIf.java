@@ -83,16 +83,18 @@ public final class WhatIf {
 
     private void tell(@Nullable Duration after) {
         long periodMillis = rules.period().toMillis();
-        long patience = rules.handleTime().toMillis() + periodMillis;
-        long endMillis = after == null ? patience : after.toMillis();
+        long horizonMillis = rules.handleTime().toMillis() + periodMillis;
+        long endMillis = after == null ? horizonMillis : after.toMillis();
         FailoverMachine machine = new FailoverMachine(rules);
         FailoverMachine.State state = FailoverMachine.State.INITIAL;
-        for (long millis = 0; millis <= Math.min(endMillis, patience); millis += periodMillis) {
+        for (long millis = 0;
+                millis <= Math.min(endMillis, horizonMillis);
+                millis += periodMillis) {
             var step = machine.step(state, millis, situation(), module.checkersOn(), resources);
             state = step.state();
             if (!(step.verdict() instanceof Verdict.Nothing)) {
-                acts(step.verdict(), millis);
-                others(step.verdict());
+                describeVerdict(step.verdict(), millis);
+                describeOtherRules(step.verdict());
                 return;
             }
         }
@@ -106,7 +108,7 @@ public final class WhatIf {
         } else {
             line("No failover rule acts.");
         }
-        others(new Verdict.Nothing());
+        describeOtherRules(new Verdict.Nothing());
     }
 
     /**
@@ -126,7 +128,7 @@ public final class WhatIf {
         return blocked ? Situation.BLOCKED : Situation.STARTING;
     }
 
-    private void acts(Verdict verdict, long millis) {
+    private void describeVerdict(Verdict verdict, long millis) {
         switch (verdict) {
             case Verdict.Nothing _ -> {}
             case Verdict.Hold hold ->
@@ -183,12 +185,12 @@ public final class WhatIf {
             case restart ->
                     "The scripts stop the application and start it again on this node; role and"
                             + " addresses stay.";
-            case stopstart -> leaves() + " Then the module starts again here.";
+            case stopstart -> describeStop() + " Then the module starts again here.";
             case wait ->
                     situation() == Situation.RUNNING
-                            ? leaves() + " Then it waits here until no wait rule is true."
+                            ? describeStop() + " Then it waits here until no wait rule is true."
                             : "The start stays in WAIT until no wait rule is true.";
-            case stop -> leaves() + " It stays stopped here until somebody starts it.";
+            case stop -> describeStop() + " It stays stopped here until somebody starts it.";
             case swap ->
                     isReady(ModuleState.PRIM, ModuleState.SECOND)
                                     || isReady(ModuleState.SECOND, ModuleState.PRIM)
@@ -199,7 +201,7 @@ public final class WhatIf {
     }
 
     /** What it means for the application when the module stops completely on this node. */
-    private String leaves() {
+    private String describeStop() {
         return switch (module.state().state()) {
             case PRIM ->
                     isReady(ModuleState.PRIM, ModuleState.SECOND) && module.failover()
@@ -217,7 +219,7 @@ public final class WhatIf {
     }
 
     /** Explains why the other rules about the supposed resources do not act. */
-    private void others(Verdict verdict) {
+    private void describeOtherRules(Verdict verdict) {
         String acting = verdict instanceof Verdict.Act act ? act.label() : "";
         for (Rule rule : rules.rules()) {
             boolean holds = rule.condition().holds(resources);

@@ -69,11 +69,11 @@ public final class Membership {
     }
 
     private final Settings settings;
-    private long turnedAt;
+    private long lastTickAt;
     private long running;
     private long nextPulseAt;
     private final NodeNews known;
-    private boolean news;
+    private boolean mustAnnounce;
 
     /**
      * For each node, the latest {@link NodeNews#life} received over a link that works in both
@@ -105,7 +105,7 @@ public final class Membership {
     public Membership(Settings settings, long life, long now) {
         Check.that(life > 0, "a life begins above 0");
         this.settings = settings;
-        turnedAt = now;
+        lastTickAt = now;
         known = new NodeNews(settings.nodes());
         known.set(settings.self(), life, 0, false);
         contact = new long[settings.nodes()];
@@ -117,10 +117,10 @@ public final class Membership {
     public List<Effect> step(Event event) {
         var effects = new ArrayList<Effect>();
         switch (event) {
-            case Event.Turn(long now) -> turn(now, effects);
-            case Event.Heard(Pulse pulse) -> heard(pulse, effects);
-            case Event.Open(boolean on) -> tell(installed(), on);
-            case Event.Installed(long number) -> tell(number, open());
+            case Event.Turn(long now) -> tick(now, effects);
+            case Event.Heard(Pulse pulse) -> receive(pulse, effects);
+            case Event.Open(boolean on) -> announce(installed(), on);
+            case Event.Installed(long number) -> announce(number, open());
         }
         return effects;
     }
@@ -140,12 +140,12 @@ public final class Membership {
      * be a replay.
      */
     public boolean recent(int node, long life) {
-        return alive(node) && life >= contact[node] - patience(node);
+        return alive(node) && life >= contact[node] - allowedMisses(node);
     }
 
     /** Whether this node considers the given node alive. */
     public boolean alive(int node) {
-        boolean fresh = running - contactAt[node] <= patience(node) * settings.pulseNanos();
+        boolean fresh = running - contactAt[node] <= allowedMisses(node) * settings.pulseNanos();
         return node == settings.self() || (contact[node] != 0 && fresh);
     }
 
@@ -177,7 +177,7 @@ public final class Membership {
     }
 
     /** How many heartbeats of that node may be missed. */
-    private int patience(int node) {
+    private int allowedMisses(int node) {
         boolean leads = view.number() > 0 && node == view.leader();
         return leads ? settings.leaderLost() : settings.followerLost();
     }
@@ -191,33 +191,33 @@ public final class Membership {
     }
 
     /** Makes the next pulse go out at once, because others wait for the news in it. */
-    private void tell(long installed, boolean open) {
-        news |= installed != installed() || open != open();
-        own(0, installed, open);
+    private void announce(long installed, boolean open) {
+        mustAnnounce |= installed != installed() || open != open();
+        updateSelf(0, installed, open);
     }
 
-    private void own(long older, long installed, boolean open) {
-        known.set(settings.self(), life() + older, installed, open);
+    private void updateSelf(long increment, long installed, boolean open) {
+        known.set(settings.self(), life() + increment, installed, open);
     }
 
     // ---- time
 
-    private void turn(long now, List<Effect> effects) {
-        running += Math.clamp(now - turnedAt, 0, settings.pulseNanos());
-        turnedAt = Math.max(now, turnedAt);
+    private void tick(long now, List<Effect> effects) {
+        running += Math.clamp(now - lastTickAt, 0, settings.pulseNanos());
+        lastTickAt = Math.max(now, lastTickAt);
         for (int node = 0; node < settings.nodes(); node++) {
             boolean current = !alive(node) || known.installed(node) >= view.number();
             currentAt[node] = current ? running : currentAt[node];
         }
-        if (leads() && listened()) {
+        if (leads() && startupWaitEnded()) {
             lead(effects);
         }
-        if (running < nextPulseAt && !news) {
+        if (running < nextPulseAt && !mustAnnounce) {
             return;
         }
-        news = false;
+        mustAnnounce = false;
         nextPulseAt = running + settings.pulseNanos();
-        own(1, installed(), open());
+        updateSelf(1, installed(), open());
         known.alive(alive());
         effects.add(new Effect.Send(new Pulse(settings.self(), known.copy(), view)));
     }
@@ -226,7 +226,7 @@ public final class Membership {
      * Whether this node has listened long enough since its start. Without any heartbeat, it waits
      * for the leader's timeout before it leads.
      */
-    private boolean listened() {
+    private boolean startupWaitEnded() {
         return view.number() > 0 || running > settings.leaderLost() * settings.pulseNanos();
     }
 
@@ -234,19 +234,19 @@ public final class Membership {
 
     private void lead(List<Effect> effects) {
         long alive = alive();
-        challenge = Math.max(challenge, ahead(alive));
+        challenge = Math.max(challenge, highestNewerView(alive));
         long able = alive & ~stuck();
         long open = known.open() & alive;
         // If no other node is left, a node whose rules are stuck still answers clients by the rules
         // that it has.
         long best = (open & able) == 0 ? open : open & able;
-        long members = endsFirst(alive) ? view.members() : best;
+        long members = mustFinishChange(alive) ? view.members() : best;
         boolean ours = view.number() > challenge && view.leader() == settings.self();
         if (!ours || view.members() != members) {
             long number = Math.max(view.number(), challenge) + 1;
             boolean gradual = settings.gradual();
             install(view.next(number, settings.self(), alive, members, gradual), effects);
-        } else if (view.stage() != View.Stage.SETTLED && allHaveIt(able)) {
+        } else if (view.stage() != View.Stage.SETTLED && allInstalled(able)) {
             install(view.advanced(), effects);
         }
     }
@@ -256,7 +256,7 @@ public final class Membership {
      * views of its own; 0 = none is above ours. This node may know of that node only through
      * others, and they do not pass those views on.
      */
-    private long ahead(long alive) {
+    private long highestNewerView(long alive) {
         long highest = 0;
         for (int node = 0; node < settings.nodes(); node++) {
             if (NodeNews.has(alive, node)) {
@@ -271,7 +271,7 @@ public final class Membership {
      * began meanwhile would break. A change does not hold up the next one when one of its nodes is
      * gone or makes no progress.
      */
-    private boolean endsFirst(long alive) {
+    private boolean mustFinishChange(long alive) {
         boolean whole = ((view.members() | view.before()) & ~alive) == 0;
         boolean inTime = running - changedAt <= settings.leaderLost() * settings.pulseNanos();
         return view.stage() != View.Stage.SETTLED && whole && inTime;
@@ -291,7 +291,7 @@ public final class Membership {
         return stuck;
     }
 
-    private boolean allHaveIt(long able) {
+    private boolean allInstalled(long able) {
         for (int node = 0; node < settings.nodes(); node++) {
             if (NodeNews.has(able, node) && known.installed(node) < view.number()) {
                 return false;
@@ -303,13 +303,13 @@ public final class Membership {
     private void install(View next, List<Effect> effects) {
         changedAt = next.members() == view.members() ? changedAt : running;
         view = next;
-        news = true;
+        mustAnnounce = true;
         effects.add(new Effect.Install(next));
     }
 
     // ---- the other nodes
 
-    private void heard(Pulse pulse, List<Effect> effects) {
+    private void receive(Pulse pulse, List<Effect> effects) {
         int self = settings.self();
         NodeNews theirs = pulse.known();
         if (pulse.from() == self || theirs.nodes() != settings.nodes()) {
@@ -318,11 +318,11 @@ public final class Membership {
         long heardOfUs = theirs.life(self);
         if (heardOfUs > life()) {
             // Skip far enough ahead that no heartbeat of the earlier process counts as recent.
-            own(heardOfUs - life() + settings.mostLost() + 1, installed(), open());
+            updateSelf(heardOfUs - life() + settings.mostLost() + 1, installed(), open());
             return;
         }
         // The sender knows a recent pulse of this node, so it hears this node too.
-        boolean mutual = heardOfUs > 0 && heardOfUs >= life() - patience(self);
+        boolean mutual = heardOfUs > 0 && heardOfUs >= life() - allowedMisses(self);
         for (int node = 0; node < settings.nodes(); node++) {
             // Anything that is not newer than the last contact was learnt together with it.
             if (theirs.life(node) > contact[node] && node != self) {

@@ -115,7 +115,7 @@ public record GenerationComparison(Relation relation, Source source, Copy copy) 
             ReplicaFacts sender = self.serving() ? self : peer;
             ReplicaFacts receiver = self.serving() ? peer : self;
             Copy copy = copy(sender.generation(), receiver.generation());
-            switch (Agreement.of(sender.generation(), receiver.generation())) {
+            switch (PolicyMatch.of(sender.generation(), receiver.generation())) {
                 case SINCE_POINT, SINCE_DATE -> {
                     return new GenerationComparison(Relation.ADOPTED, source, copy);
                 }
@@ -138,10 +138,10 @@ public record GenerationComparison(Relation relation, Source source, Copy copy) 
         if (unrelated(self, peer)) {
             return new GenerationComparison(Relation.UNRELATED, Source.NOBODY, Copy.EVERYTHING);
         }
-        boolean mine = wentBack(s, p);
-        if (mine != wentBack(p, s) && (mine ? p : s).consistent()) {
+        boolean mine = wasReverted(s, p);
+        if (mine != wasReverted(p, s) && (mine ? p : s).consistent()) {
             return new GenerationComparison(
-                    Relation.WENT_BACK, soundSource(self, peer, mine), Copy.EVERYTHING);
+                    Relation.WENT_BACK, sourceAfterRevert(self, peer, mine), Copy.EVERYTHING);
         }
         if (s.id() == p.id()) {
             return result(Relation.SAME, sameSource(self, peer), s, p);
@@ -174,7 +174,7 @@ public record GenerationComparison(Relation relation, Source source, Copy copy) 
      * Whether the disk of a node is older than what the other node has heard of it, because a
      * snapshot was reverted. What changed since the snapshot is in no log of that node.
      */
-    public static boolean wentBack(GenerationRecord node, GenerationRecord other) {
+    public static boolean wasReverted(GenerationRecord node, GenerationRecord other) {
         return node.id() != 0 && other.id() != 0 && node.steps() < other.peerSteps();
     }
 
@@ -184,14 +184,16 @@ public record GenerationComparison(Relation relation, Source source, Copy copy) 
      * other one is not primary: then each may have data that the other lacks, and an administrator
      * decides.
      */
-    private static Source soundSource(ReplicaFacts self, ReplicaFacts peer, boolean selfWentBack) {
-        ReplicaFacts sound = selfWentBack ? peer : self;
-        ReplicaFacts older = selfWentBack ? self : peer;
-        boolean wentOn = older.serving() || wentOnAlone(older.generation(), sound.generation());
-        if (wentOn && !sound.serving()) {
+    private static Source sourceAfterRevert(
+            ReplicaFacts self, ReplicaFacts peer, boolean selfReverted) {
+        ReplicaFacts intact = selfReverted ? peer : self;
+        ReplicaFacts older = selfReverted ? self : peer;
+        boolean continued =
+                older.serving() || continuedAlone(older.generation(), intact.generation());
+        if (continued && !intact.serving()) {
             return Source.NOBODY;
         }
-        return selfWentBack ? Source.PEER : Source.SELF;
+        return selfReverted ? Source.PEER : Source.SELF;
     }
 
     /**
@@ -199,7 +201,7 @@ public record GenerationComparison(Relation relation, Source source, Copy copy) 
      * role. This also matches a snapshot that was taken while the node was alone, because the
      * generation record does not show whether it has been primary again since.
      */
-    private static boolean wentOnAlone(GenerationRecord node, GenerationRecord other) {
+    private static boolean continuedAlone(GenerationRecord node, GenerationRecord other) {
         boolean sole = node.consistent() && node.standing() == Standing.SOLE;
         return sole && !ids(other).contains(node.id());
     }
@@ -328,18 +330,18 @@ public record GenerationComparison(Relation relation, Source source, Copy copy) 
 
     /** What the sender must send. Why it is the sender does not matter. */
     public static Copy copy(GenerationRecord sender, GenerationRecord receiver) {
-        Agreement agreement = Agreement.of(sender, receiver);
-        if (agreement == Agreement.SINCE_POINT) {
+        PolicyMatch agreement = PolicyMatch.of(sender, receiver);
+        if (agreement == PolicyMatch.SINCE_POINT) {
             return Copy.SINCE_POINT;
         }
-        if (agreement == Agreement.SINCE_DATE) {
+        if (agreement == PolicyMatch.SINCE_DATE) {
             return Copy.SINCE_DATE;
         }
         if (sender.id() == 0 || receiver.id() == 0) {
             return Copy.EVERYTHING;
         }
         boolean logged = sender.logValid() && receiver.logValid();
-        if (!logged || wentBack(sender, receiver) || wentBack(receiver, sender)) {
+        if (!logged || wasReverted(sender, receiver) || wasReverted(receiver, sender)) {
             return Copy.EVERYTHING;
         }
         if (sender.id() == receiver.id()) {
@@ -348,10 +350,10 @@ public record GenerationComparison(Relation relation, Source source, Copy copy) 
         if (receiver.id() == sender.base() || sender.offered().contains(receiver.id())) {
             return Copy.SENDER_CHANGES;
         }
-        boolean parted =
+        boolean separated =
                 sender.id() == receiver.base()
                         || receiver.offered().contains(sender.id())
                         || (sender.base() == receiver.base() && sender.base() != 0);
-        return parted ? Copy.ALL_CHANGES : Copy.EVERYTHING;
+        return separated ? Copy.ALL_CHANGES : Copy.EVERYTHING;
     }
 }

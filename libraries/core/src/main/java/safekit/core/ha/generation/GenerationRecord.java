@@ -124,7 +124,7 @@ public record GenerationRecord(
      * earlier one can have reached.
      */
     public GenerationRecord beginningAt(long first) {
-        return change().steps(first).done();
+        return toBuilder().steps(first).build();
     }
 
     /**
@@ -132,11 +132,11 @@ public record GenerationRecord(
      * node. The ids stay in the history, because what is overwritten goes to the quarantine.
      */
     public GenerationRecord givenUp() {
-        var draft = forgotten().change().history(history);
-        offered.forEach(draft::remember);
-        draft.remember(base);
-        draft.remember(id);
-        return PolicyMoments.full(draft.done());
+        var builder = forgotten().toBuilder().history(history);
+        offered.forEach(builder::addToHistory);
+        builder.addToHistory(base);
+        builder.addToHistory(id);
+        return PolicyMoments.full(builder.build());
     }
 
     /** The id of the data in the directories, also after it was given up. */
@@ -147,18 +147,18 @@ public record GenerationRecord(
     /** Gives the data its first id, when this node serves for the first time ever. */
     public GenerationRecord first(long newId) {
         Check.that(id == 0, "a first id replaces no other");
-        var draft = withoutWaiting().id(newId).standing(Standing.SOLE).logValid(false);
-        return draft.history(List.of()).done();
+        var builder = primaryBuilder().id(newId).standing(Standing.SOLE).logValid(false);
+        return builder.history(List.of()).build();
     }
 
     /**
      * Starts the generation record of a primary, which waits for no backup or command and owns its
      * data. After a power failure, its last role counts as PRIM.
      */
-    private GenerationDraft withoutWaiting() {
+    private GenerationBuilder primaryBuilder() {
         boolean waits = policy.adopts() || policy.kind() == SyncPolicy.Kind.HELD;
-        var draft = change().roleAtLastStop(PairRole.PRIM);
-        return waits ? draft.policy(SyncPolicy.DEFAULT) : draft;
+        var builder = toBuilder().roleAtLastStop(PairRole.PRIM);
+        return waits ? builder.policy(SyncPolicy.DEFAULT) : builder;
     }
 
     /**
@@ -167,13 +167,13 @@ public record GenerationRecord(
      */
     public GenerationRecord withNewId(long newId) {
         Check.that(id != 0, "only data that has an id gets a new one");
-        var draft = withoutWaiting().id(newId).standing(Standing.SOLE);
+        var builder = primaryBuilder().id(newId).standing(Standing.SOLE);
         if (base == 0) {
-            draft.base(id).offered(List.of()).logs(logs.withChanges(logs.activity()));
+            builder.base(id).offered(List.of()).logs(logs.withChanges(logs.activity()));
         } else {
-            draft.logs(logs.withChanges(Logs.union(logs.changes(), logs.activity())));
+            builder.logs(logs.withChanges(Logs.union(logs.changes(), logs.activity())));
         }
-        return draft.done();
+        return builder.build();
     }
 
     /**
@@ -190,12 +190,12 @@ public record GenerationRecord(
      * reconnect. The last role stays SECOND, so that the old primary wins a split brain.
      */
     public GenerationRecord takenOver(long newId) {
-        return change().logs(logs.withActivity(List.of())).done().withNewId(newId);
+        return toBuilder().logs(logs.withActivity(List.of())).build().withNewId(newId);
     }
 
     /** Records that the application was on this node last. */
     public GenerationRecord asLastPrimary() {
-        return change().lastRole(PairRole.PRIM).done();
+        return toBuilder().lastRole(PairRole.PRIM).build();
     }
 
     /**
@@ -203,33 +203,33 @@ public record GenerationRecord(
      * continued. If both nodes turn out to serve, this one does not count as the former primary.
      */
     public GenerationRecord withNewIdByPrim(long newId) {
-        var draft = withNewId(newId).change();
-        return (standing == Standing.SOLE ? draft : draft.lastRole(PairRole.NONE)).done();
+        var builder = withNewId(newId).toBuilder();
+        return (standing == Standing.SOLE ? builder : builder.lastRole(PairRole.NONE)).build();
     }
 
     /** {@code primforce}: an administrator declares this node's data good. */
     public GenerationRecord forced(long newId) {
-        var draft = change().consistent(true).base(0).offered(List.of()).id(newId);
-        draft.remember(base);
+        var builder = toBuilder().consistent(true).base(0).offered(List.of()).id(newId);
+        builder.addToHistory(base);
         for (long offer : offered) {
-            draft.remember(offer == id ? 0 : offer);
+            builder.addToHistory(offer == id ? 0 : offer);
         }
-        draft.remember(id);
-        return draft.standing(Standing.SOLE)
+        builder.addToHistory(id);
+        return builder.standing(Standing.SOLE)
                 .roleAtLastStop(PairRole.PRIM)
                 .logValid(false)
                 .logs(logs.withPoint(List.of()))
                 .policy(SyncPolicy.DEFAULT)
-                .done();
+                .build();
     }
 
     /** Adds the log in which this node names the extents that it changes while it serves alone. */
-    public GenerationRecord loggedIn(int log) {
+    public GenerationRecord withChangeLog(int log) {
         GenerationRecord t = withRoomForLogs();
-        return t.change()
+        return t.toBuilder()
                 .logs(t.logs.withChanges(Logs.union(t.logs.changes(), List.of(log))))
-                .done()
-                .sincePoint(log);
+                .build()
+                .withBackupLog(log);
     }
 
     /**
@@ -237,12 +237,12 @@ public record GenerationRecord(
      */
     public GenerationRecord sending(int newLog) {
         GenerationRecord t = withRoomForLogs();
-        return t.change()
+        return t.toBuilder()
                 .logs(
                         t.logs.withChanges(Logs.union(t.logs.changes(), List.of(newLog)))
                                 .withActivity(List.of(newLog)))
-                .done()
-                .sincePoint(newLog);
+                .build()
+                .withBackupLog(newLog);
     }
 
     /**
@@ -251,21 +251,23 @@ public record GenerationRecord(
      */
     private GenerationRecord withRoomForLogs() {
         boolean full = logs.changes().size() + logs.activity().size() >= LOGS_MAX;
-        return full ? change().logs(Logs.NONE).logValid(false).policy(policy.lost()).done() : this;
+        return full
+                ? toBuilder().logs(Logs.NONE).logValid(false).policy(policy.lost()).build()
+                : this;
     }
 
     /**
      * Adds this log to those that a backup of this node needs, while the backup waits to be
      * restored on the other node.
      */
-    private GenerationRecord sincePoint(int log) {
+    private GenerationRecord withBackupLog(int log) {
         if (policy.kind() != SyncPolicy.Kind.PRIM || policy.stage() == SyncPolicy.Stage.LOST) {
             return this;
         }
         boolean full = logs.point().size() >= LOGS_MAX;
         return full
-                ? change().logs(logs.withPoint(List.of())).policy(policy.lost()).done()
-                : change().logs(logs.withPoint(Logs.union(logs.point(), List.of(log)))).done();
+                ? toBuilder().logs(logs.withPoint(List.of())).policy(policy.lost()).build()
+                : toBuilder().logs(logs.withPoint(Logs.union(logs.point(), List.of(log)))).build();
     }
 
     /**
@@ -276,7 +278,7 @@ public record GenerationRecord(
     public GenerationRecord receiving() {
         boolean dated = policy.kind() == SyncPolicy.Kind.DATE;
         GenerationRecord t = dated && !consistent ? PolicyMoments.full(this) : this;
-        return t.change().consistent(false).done();
+        return t.toBuilder().consistent(false).build();
     }
 
     /**
@@ -290,12 +292,12 @@ public record GenerationRecord(
         while (offers.size() > OFFERED_MAX) {
             offers.removeFirst();
         }
-        var draft = change().id(shared).offered(offers).boot(now);
+        var builder = toBuilder().id(shared).offered(offers).boot(now);
         boolean ready = policy.stage() == SyncPolicy.Stage.READY;
         if (policy.kind() == SyncPolicy.Kind.PRIM && ready) {
-            draft.policy(policy.at(SyncPolicy.Stage.OFFERED));
+            builder.policy(policy.at(SyncPolicy.Stage.OFFERED));
         }
-        return draft.logValid(logValid || base == 0).done();
+        return builder.logValid(logValid || base == 0).build();
     }
 
     /**
@@ -303,7 +305,8 @@ public record GenerationRecord(
      * the new id, but must not take over yet.
      */
     public GenerationRecord receivedAll(GenerationRecord sender, String peerName, Boot now) {
-        return change().id(sender.id)
+        return toBuilder()
+                .id(sender.id)
                 .base(0)
                 .offered(List.of())
                 .history(sender.history)
@@ -317,14 +320,14 @@ public record GenerationRecord(
                 .boot(now)
                 .policy(SyncPolicy.DEFAULT)
                 .peerSteps(0)
-                .done();
+                .build();
     }
 
     /** Step (2) of a resync, on the sender: both nodes have the same data. */
     public GenerationRecord pairedAsPrimary(String peerName, Boot now) {
-        var draft = change().base(0).offered(List.of(id)).standing(Standing.SHARED);
-        draft.remember(base);
-        return draft.lastRole(PairRole.PRIM)
+        var builder = toBuilder().base(0).offered(List.of(id)).standing(Standing.SHARED);
+        builder.addToHistory(base);
+        return builder.lastRole(PairRole.PRIM)
                 .logs(new Logs(List.of(), logs.activity()))
                 .logValid(true)
                 .peer(peerName)
@@ -332,17 +335,17 @@ public record GenerationRecord(
                 .boot(now)
                 .policy(SyncPolicy.DEFAULT)
                 .peerSteps(0)
-                .done();
+                .build();
     }
 
     /** Step (3) of a resync, on the receiver, after the sender's confirmation: it may take over. */
     public GenerationRecord pairedAsSecondary() {
-        return change().standing(Standing.SHARED).done();
+        return toBuilder().standing(Standing.SHARED).build();
     }
 
     /** Records that the other node may have newer data from now on. */
     public GenerationRecord stale() {
-        return standing == Standing.STALE ? this : change().standing(Standing.STALE).done();
+        return standing == Standing.STALE ? this : toBuilder().standing(Standing.STALE).build();
     }
 
     /**
@@ -350,20 +353,20 @@ public record GenerationRecord(
      * not apply a change.
      */
     public GenerationRecord doubtful() {
-        return change().boot(Boot.VOID).done();
+        return toBuilder().boot(Boot.VOID).build();
     }
 
     /** Notes the node's new role after a switchover. */
     public GenerationRecord swapped(PairRole role, Boot now) {
-        return change().lastRole(role).roleAtLastStop(role).logs(Logs.NONE).boot(now).done();
+        return toBuilder().lastRole(role).roleAtLastStop(role).logs(Logs.NONE).boot(now).build();
     }
 
     /** Both disks are about to be synced: new changes are recorded in this log too. */
     public GenerationRecord checkpointing(int newLog) {
         GenerationRecord t = withRoomForLogs();
-        return t.change()
+        return t.toBuilder()
                 .logs(t.logs.withActivity(Logs.union(t.logs.activity(), List.of(newLog))))
-                .done();
+                .build();
     }
 
     /**
@@ -371,7 +374,7 @@ public record GenerationRecord(
      * only.
      */
     public GenerationRecord checkpointed(int firstLog) {
-        return change().logs(logs.withActivity(List.of(firstLog))).done();
+        return toBuilder().logs(logs.withActivity(List.of(firstLog))).build();
     }
 
     /**
@@ -379,16 +382,17 @@ public record GenerationRecord(
      * last stop stays.
      */
     public GenerationRecord stopped(PairRole role, boolean synced) {
-        var draft = change().roleAtLastStop(role == PairRole.NONE ? roleAtLastStop : role);
-        return (synced ? draft.boot(Boot.CLEAN) : draft).done();
+        var builder = toBuilder().roleAtLastStop(role == PairRole.NONE ? roleAtLastStop : role);
+        return (synced ? builder.boot(Boot.CLEAN) : builder).build();
     }
 
     /** Somebody may have changed the files unnoticed: the next resync compares everything. */
     public GenerationRecord logInvalid() {
-        return change().logs(logs.withPoint(List.of()))
+        return toBuilder()
+                .logs(logs.withPoint(List.of()))
                 .logValid(false)
                 .policy(policy.lost())
-                .done();
+                .build();
     }
 
     /**
@@ -398,7 +402,7 @@ public record GenerationRecord(
      */
     public GenerationRecord configured(long set) {
         boolean none = directories == 0 && anchor == 0;
-        return (none ? forgotten() : logInvalid()).change().directories(set).done();
+        return (none ? forgotten() : logInvalid()).toBuilder().directories(set).build();
     }
 
     /**
@@ -409,16 +413,16 @@ public record GenerationRecord(
      * @param heard the highest step counter of this node that the peer has seen
      */
     public GenerationRecord stepped(long heard) {
-        return change().steps(Math.max(steps, heard) + 1).done();
+        return toBuilder().steps(Math.max(steps, heard) + 1).build();
     }
 
     /** Stores the peer's step counter. */
-    public GenerationRecord heard(long peers) {
-        return peers > peerSteps ? change().peerSteps(peers).done() : this;
+    public GenerationRecord withPeerSteps(long peers) {
+        return peers > peerSteps ? toBuilder().peerSteps(peers).build() : this;
     }
 
     public GenerationRecord with(StoredProtection next) {
-        return change().protection(next).done();
+        return toBuilder().protection(next).build();
     }
 
     /** Whether the peer must not continue alone without a permit; see {@link StoredProtection}. */
@@ -437,7 +441,7 @@ public record GenerationRecord(
         return anchor != 0 || !consistent || policy.protects();
     }
 
-    GenerationDraft change() {
-        return new GenerationDraft(this);
+    GenerationBuilder toBuilder() {
+        return new GenerationBuilder(this);
     }
 }

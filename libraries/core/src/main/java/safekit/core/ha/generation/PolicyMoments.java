@@ -18,14 +18,14 @@ public final class PolicyMoments {
      * compares everything.
      */
     public static GenerationRecord full(GenerationRecord t) {
-        return without(t).change().policy(of(Kind.FULL)).logValid(false).done();
+        return without(t).toBuilder().policy(of(Kind.FULL)).logValid(false).build();
     }
 
     /**
      * Restores the default policy, after the administrator's request was withdrawn or carried out.
      */
     public static GenerationRecord normal(GenerationRecord t) {
-        return without(t).change().policy(SyncPolicy.DEFAULT).done();
+        return without(t).toBuilder().policy(SyncPolicy.DEFAULT).build();
     }
 
     /**
@@ -33,7 +33,7 @@ public final class PolicyMoments {
      * changes.
      */
     public static GenerationRecord backedUp(GenerationRecord t, String uid, boolean checked) {
-        return without(t).change().policy(prim(uid, checked, Stage.READY)).done();
+        return without(t).toBuilder().policy(prim(uid, checked, Stage.READY)).build();
     }
 
     /**
@@ -43,7 +43,10 @@ public final class PolicyMoments {
      */
     public static GenerationRecord backsUp(
             GenerationRecord t, String uid, boolean checked, int log) {
-        return without(t).change().policy(prim(uid, checked, Stage.OPENING)).done().loggedIn(log);
+        return without(t).toBuilder()
+                .policy(prim(uid, checked, Stage.OPENING))
+                .build()
+                .withChangeLog(log);
     }
 
     /**
@@ -52,7 +55,7 @@ public final class PolicyMoments {
      */
     public static GenerationRecord backupMayBegin(GenerationRecord t) {
         boolean opening = t.policy().kind() == Kind.PRIM && t.policy().stage() == Stage.OPENING;
-        return opening ? t.change().policy(t.policy().at(Stage.READY)).done() : t;
+        return opening ? t.toBuilder().policy(t.policy().at(Stage.READY)).build() : t;
     }
 
     /**
@@ -69,28 +72,28 @@ public final class PolicyMoments {
      */
     public static GenerationRecord trustedUntil(GenerationRecord t, long since) {
         var policy = new SyncPolicy(Kind.DATE, "", Stage.READY, true, since);
-        return adopted(t, policy).change().consistent(t.consistent()).done();
+        return adopted(t, policy).toBuilder().consistent(t.consistent()).build();
     }
 
     private static GenerationRecord adopted(GenerationRecord t, SyncPolicy policy) {
-        return t.forgotten().change().policy(policy).done();
+        return t.forgotten().toBuilder().policy(policy).build();
     }
 
     /**
      * {@code swap nosync}: this node gave its role away and waits for the command {@code second}.
      */
     public static GenerationRecord held(GenerationRecord t) {
-        return without(t).change().policy(of(Kind.HELD)).done();
+        return without(t).toBuilder().policy(of(Kind.HELD)).build();
     }
 
     /** {@code rfs open}: anybody may change the files from now on. */
     public static GenerationRecord opened(GenerationRecord t) {
         boolean trusted = !t.policy().checked();
-        return trusted ? t.change().logValid(false).done() : t.logInvalid();
+        return trusted ? t.toBuilder().logValid(false).build() : t.logInvalid();
     }
 
     private static GenerationRecord without(GenerationRecord t) {
-        return t.change().logs(t.logs().withPoint(List.of())).done();
+        return t.toBuilder().logs(t.logs().withPoint(List.of())).build();
     }
 
     private static SyncPolicy of(Kind kind) {

@@ -145,12 +145,12 @@ public final class Light implements Cloneable {
                 next.begin(order, effects);
             }
             case Event.Ended ended -> next.ended(ended, effects);
-            case Event.CommandReceived ordered -> next.ordered(ordered, effects);
+            case Event.CommandReceived received -> next.commandReceived(received, effects);
             case Event.WaitRule(String label) -> next.waitRule = label;
             case Event.ResourcesAwaited(boolean awaited) -> next.untested = awaited;
-            case Event.Tick(long time) -> next.turn(time, effects);
+            case Event.Tick(long time) -> next.tick(time, effects);
         }
-        next.goOn(effects);
+        next.advance(effects);
         return new Step(next, List.copyOf(effects));
     }
 
@@ -199,7 +199,7 @@ public final class Light implements Cloneable {
     }
 
     /** Begins the next work if none is running. At the end of a phase the next phase begins. */
-    private void goOn(List<Effect> effects) {
+    private void advance(List<Effect> effects) {
         while (current == null && phase != Phase.ENDED && !obstacle.isTooEarly(now)) {
             if (!queue.isEmpty()) {
                 current = queue.getFirst();
@@ -223,11 +223,11 @@ public final class Light implements Cloneable {
                 yield true;
             }
             case WAITING -> {
-                boolean goesOn = waitRule.isEmpty() && !untested;
-                if (goesOn) {
+                boolean proceeds = waitRule.isEmpty() && !untested;
+                if (proceeds) {
                     serve();
                 }
-                yield goesOn;
+                yield proceeds;
             }
             case LEAVING -> {
                 phase = Phase.ENDING;
@@ -236,7 +236,7 @@ public final class Light implements Cloneable {
                 yield true;
             }
             case ENDING -> {
-                runOver(effects);
+                finishRun(effects);
                 yield true;
             }
             case RUNNING, ENDED -> false;
@@ -257,7 +257,7 @@ public final class Light implements Cloneable {
         }
     }
 
-    private void runOver(List<Effect> effects) {
+    private void finishRun(List<Effect> effects) {
         Ending how = Objects.requireNonNull(ending);
         if (!how.restart() && settings.addresses() && !retired) {
             retired = true;
@@ -304,7 +304,7 @@ public final class Light implements Cloneable {
     // ---- events
 
     /** Logs a hanging script, and kills it if the module is stopping. */
-    private void turn(long time, List<Effect> effects) {
+    private void tick(long time, List<Effect> effects) {
         now = time;
         if (!(current instanceof Work.Script(var call))) {
             return;
@@ -352,10 +352,10 @@ public final class Light implements Cloneable {
         queue = List.copyOf(again);
     }
 
-    private void ordered(Event.CommandReceived ordered, List<Effect> effects) {
-        ModuleCommand order = ordered.order();
+    private void commandReceived(Event.CommandReceived received, List<Effect> effects) {
+        ModuleCommand order = received.order();
         String error = refusal(order);
-        effects.add(new Effect.Reply(ordered.reply(), error));
+        effects.add(new Effect.Reply(received.reply(), error));
         if (!error.isEmpty()) {
             return;
         }

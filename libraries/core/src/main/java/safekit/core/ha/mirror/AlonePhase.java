@@ -66,7 +66,7 @@ final class AlonePhase extends PhaseState {
         node.witness.setReachable(true);
         node.permit.setLeftRoleAfterRefusal(false);
         endResync();
-        persist(next.loggedIn(log));
+        persist(next.withChangeLog(log));
         emit(new Effect.Track(log));
         if (!node.run().isStopping()) {
             emit(new Effect.Reopen());
@@ -158,7 +158,7 @@ final class AlonePhase extends PhaseState {
             because("a join is refused: " + comparison.relation());
             return;
         }
-        if (GenerationComparison.wentBack(generation(), receiver.generation())) {
+        if (GenerationComparison.wasReverted(generation(), receiver.generation())) {
             // The steps continue from here, so nothing would show later that the disk was reverted.
             persist(generation().logInvalid());
         }

@@ -37,11 +37,11 @@ final class ArbiterLockState extends Component {
     }
 
     void acquire() {
-        lock = lock.asks();
+        lock = lock.withOpenRequest();
     }
 
     void release() {
-        lock = lock.releases();
+        lock = lock.withRelease();
     }
 
     boolean isHeldByPeer() {
@@ -62,7 +62,7 @@ final class ArbiterLockState extends Component {
         if (!settings().protection().isArbiter()) {
             return;
         }
-        lock = lock.heard(answer, now());
+        lock = lock.withAnswer(answer, now());
         if (node.isIn(Phase.ALONE)) {
             if (trust == Trust.MET_PEER && answer.steps() == generation().steps()) {
                 trust = Trust.NONE;
@@ -132,7 +132,7 @@ final class ArbiterLockState extends Component {
                         ? settings().pulseNanos()
                         : settings().protection().timeoutNanos() / 2;
         if (!message.equals(lock.sent()) || since(lock.sentAt()) >= interval) {
-            lock = lock.told(message, now());
+            lock = lock.withSent(message, now());
             emit(new Effect.SendToArbiter(message));
         }
     }

@@ -55,7 +55,7 @@ record PrimCheck(Node node, Heartbeat peer, GenerationComparison comparison) {
         boolean restored = comparison.relation() == Relation.WENT_BACK;
         // If neither node wins, each may have what the other lacks, and this command decides. But a
         // node whose own disk was restored may lack weeks of work, so there it must be forced.
-        boolean ownRestored = restored && GenerationComparison.wentBack(own, peer.generation());
+        boolean ownRestored = restored && GenerationComparison.wasReverted(own, peer.generation());
         boolean undecided = restored && !ownRestored && comparison.source() == Source.NOBODY;
         boolean lacksChanges =
                 ownRestored || (!undecided && GenerationComparison.lacks(own, peer.generation()));
@@ -74,7 +74,7 @@ record PrimCheck(Node node, Heartbeat peer, GenerationComparison comparison) {
                 comparison.source() == Source.PEER
                         && (onlyThisNodeLostWrites || other.standing() == Standing.SOLE);
         boolean restored =
-                GenerationComparison.wentBack(node.replica.record(), other)
+                GenerationComparison.wasReverted(node.replica.record(), other)
                         && other.consistent()
                         && other.peer().equals(node.settings().name());
         return behind || restored;

@@ -258,7 +258,7 @@ abstract sealed class PrimaryRole extends PhaseState
                         || peer.id() == 0
                         || peer.id() == own.base()
                         || own.offered().contains(peer.id());
-        return !knownId || GenerationComparison.wentBack(own, peer);
+        return !knownId || GenerationComparison.wasReverted(own, peer);
     }
 
     // ---- continuing alone

@@ -66,7 +66,7 @@ final class PromotingPhase extends StartupPhase {
         if (attempt().is(Command.primforce)) {
             node.arbiter.trustDisk(Trust.OVERRIDES);
         } else if (!reliesOnSilence && peer != null) {
-            boolean restored = GenerationComparison.wentBack(generation(), peer.generation());
+            boolean restored = GenerationComparison.wasReverted(generation(), peer.generation());
             node.arbiter.trustDisk(restored ? Trust.OVERRIDES : Trust.MET_PEER);
         }
         node.obstacles.clear();

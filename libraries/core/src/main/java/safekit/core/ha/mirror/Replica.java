@@ -129,7 +129,7 @@ final class Replica extends Component {
     void storePeerSteps() {
         GenerationRecord peer = peerGeneration();
         if (peer != null) {
-            store(generation.heard(peer.steps()));
+            store(generation.withPeerSteps(peer.steps()));
         }
     }
 
@@ -141,7 +141,7 @@ final class Replica extends Component {
             steppedAt = now();
         }
         if (peer != null) {
-            generation = generation.heard(peer.steps());
+            generation = generation.withPeerSteps(peer.steps());
         }
         emit(new Effect.Persist(generation));
     }

@@ -3,12 +3,12 @@ package safekit.core.ha.mirror;
 import java.util.List;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
-import safekit.core.ha.generation.Agreement;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.ha.generation.GenerationComparison.Relation;
 import safekit.core.ha.generation.GenerationComparison.Source;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.generation.PairRole;
+import safekit.core.ha.generation.PolicyMatch;
 import safekit.core.ha.generation.PolicyMoments;
 import safekit.core.ha.generation.Standing;
 import safekit.core.ha.protection.Protection;
@@ -400,7 +400,7 @@ final class WaitingPhase extends StartupPhase {
     private void refusePolicy(GenerationRecord sender) {
         node.run().notePolicyConflict();
         node.retry.onRefused();
-        String why = Agreement.why(sender, generation());
+        String why = PolicyMatch.why(sender, generation());
         refuse(
                 "the policy of the synchronization cannot be applied: " + why,
                 Message.EXTERNAL_IMPOSSIBLE.line(why),

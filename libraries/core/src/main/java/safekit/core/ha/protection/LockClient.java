@@ -25,12 +25,12 @@ public record LockClient(
     }
 
     /** Opens a new request, unless one is open. */
-    public LockClient asks() {
+    public LockClient withOpenRequest() {
         return asking ? this : new LockClient(number + 1, true, answer, answeredAt, sent, sentAt);
     }
 
     /** Gives up the open request, and the lock if it was granted. */
-    public LockClient releases() {
+    public LockClient withRelease() {
         return new LockClient(number, false, answer, answeredAt, sent, sentAt);
     }
 
@@ -38,9 +38,9 @@ public record LockClient(
      * Notes an answer. The arbiter knows higher numbers than this node if the node has replaced
      * another one; then the node continues above them.
      */
-    public LockClient heard(LockAnswer news, long now) {
-        long next = news.highest() > number ? news.highest() + 1 : number;
-        return new LockClient(next, asking, news, now, sent, sentAt);
+    public LockClient withAnswer(LockAnswer latest, long now) {
+        long next = latest.highest() > number ? latest.highest() + 1 : number;
+        return new LockClient(next, asking, latest, now, sent, sentAt);
     }
 
     /** What the node at this position of the pair has to tell the arbiter now. */
@@ -54,7 +54,7 @@ public record LockClient(
         return answer == null ? 0 : answer.steps();
     }
 
-    public LockClient told(LockRequest message, long now) {
+    public LockClient withSent(LockRequest message, long now) {
         return new LockClient(number, asking, answer, answeredAt, message, now);
     }
 }

@@ -11,7 +11,7 @@ package safekit.core.ha.script;
  * @param ended whether the script was killed
  */
 public record ScriptWatch(long since, boolean ofStop, boolean told, boolean ended) {
-    private static final long LONG = 30_000_000_000L;
+    private static final long SLOW_NANOS = 30_000_000_000L;
 
     /** What to do about the script now: nothing, log it, or kill it. */
     public enum Need {
@@ -33,7 +33,7 @@ public record ScriptWatch(long since, boolean ofStop, boolean told, boolean ende
         if (call.timeout() != ScriptCall.Timeout.NONE || ended) {
             return Need.NOTHING;
         }
-        boolean takesLong = now - since >= LONG;
+        boolean takesLong = now - since >= SLOW_NANOS;
         // Nothing runs before prestart has ended, so a stop need not wait for it.
         boolean inTheWay = stops && !ofStop && (takesLong || call.name().equals("prestart"));
         if (inTheWay) {

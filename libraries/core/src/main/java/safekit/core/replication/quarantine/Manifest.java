@@ -46,8 +46,8 @@ public final class Manifest {
     }
 
     /** Adds a record. There can be only one heading. */
-    public void add(ManifestLine fact) {
-        switch (fact) {
+    public void add(ManifestLine entry) {
+        switch (entry) {
             case ManifestLine.Heading _ -> {}
             case ManifestLine.Root root -> roots.put(root.directory(), root.path());
             case ManifestLine.Kept one -> kept.put(one.number(), one);

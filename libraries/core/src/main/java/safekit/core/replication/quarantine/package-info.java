@@ -8,7 +8,7 @@
  * </ul>
  *
  * <p>{@code Overwriting} in {@code safekit.core.ha.generation} decides whether data is saved.
- * {@code Quarantine} and, before a first resync, {@code OwnFiles} in {@code
+ * {@code Quarantine} and, before a first resync, {@code FirstResyncQuarantine} in {@code
  * safekit.replication.secondary} save it. {@code QuarantineProblems} reports it in {@code safekit
  * status}.
  */

@@ -115,7 +115,7 @@ class FailoverMachineTest {
 
         assertNothing(running(0, GOOD));
         assertNothing(running(2, broken));
-        assertThat(state).isEqualTo(new FailoverMachine.Calm(5000));
+        assertThat(state).isEqualTo(new FailoverMachine.Idle(5000));
     }
 
     @Test

@@ -17,12 +17,12 @@ class GenerationComparisonTest {
     private final GenerationRecord prim =
             GenerationRecord.empty(SET)
                     .first(1)
-                    .loggedIn(1)
+                    .withChangeLog(1)
                     .sending(2)
                     .offering(100, BOOT)
                     .pairedAsPrimary("node2", BOOT)
                     .beginningAt(20)
-                    .heard(30);
+                    .withPeerSteps(30);
 
     private final GenerationRecord second =
             GenerationRecord.empty(SET)
@@ -30,7 +30,7 @@ class GenerationComparisonTest {
                     .receivedAll(prim, "node1", BOOT)
                     .pairedAsSecondary()
                     .beginningAt(30)
-                    .heard(20);
+                    .withPeerSteps(20);
 
     private static GenerationComparison meet(
             GenerationRecord one, boolean serves, GenerationRecord two, boolean twoServes) {
@@ -83,7 +83,7 @@ class GenerationComparisonTest {
     void when_both_went_back_one_after_the_other_the_later_one_is_noticed() {
         GenerationRecord snapshot = prim.withNewId(5);
         GenerationRecord pairedAgain =
-                second.beginningAt(10).stepped(snapshot.peerSteps()).heard(25);
+                second.beginningAt(10).stepped(snapshot.peerSteps()).withPeerSteps(25);
         assertThat(meet(snapshot, false, pairedAgain.stale(), false))
                 .isEqualTo(
                         new GenerationComparison(
@@ -118,7 +118,7 @@ class GenerationComparisonTest {
 
     @Test
     void what_was_given_up_is_kept_when_it_is_overwritten() {
-        GenerationRecord foreign = GenerationRecord.empty(SET).first(9).loggedIn(1);
+        GenerationRecord foreign = GenerationRecord.empty(SET).first(9).withChangeLog(1);
         assertThat(GenerationComparison.discards(prim, foreign.givenUp())).isTrue();
         assertThat(foreign.givenUp().held()).isEqualTo(9);
         assertThat(GenerationComparison.discards(prim, GenerationRecord.empty(SET))).isFalse();
@@ -127,7 +127,7 @@ class GenerationComparisonTest {
 
     @Test
     void what_was_served_without_directories_says_nothing_of_those_that_come() {
-        GenerationRecord plain = GenerationRecord.empty(0).first(9).loggedIn(1);
+        GenerationRecord plain = GenerationRecord.empty(0).first(9).withChangeLog(1);
         assertThat(plain.configured(SET).id()).isZero();
         assertThat(prim.configured(0).configured(SET).id()).isEqualTo(100);
     }

@@ -107,7 +107,7 @@ public final class GenerationSamples {
 
     /** The same generation record as version 1 wrote it, without steps. */
     public static GenerationRecord first() {
-        return second().change().steps(0).peerSteps(0).done();
+        return second().toBuilder().steps(0).peerSteps(0).build();
     }
 
     static <E> E one(Random random, E[] values) {

@@ -13,7 +13,7 @@ class LogsTest {
     /** When there are more logs than a generation record can name, everything may differ. */
     @Test
     void a_receiver_that_fails_again_and_again_costs_one_log() {
-        GenerationRecord first = sending(GenerationRecord.empty(1).loggedIn(1));
+        GenerationRecord first = sending(GenerationRecord.empty(1).withChangeLog(1));
         GenerationRecord last = first;
         for (int i = 0; i < 2 * GenerationRecord.LOGS_MAX; i++) {
             last = sending(last);
@@ -24,7 +24,8 @@ class LogsTest {
 
     @Test
     void a_log_that_another_followed_does_not_go_on() {
-        GenerationRecord alone = sending(GenerationRecord.empty(1).loggedIn(1)).loggedIn(3);
+        GenerationRecord alone =
+                sending(GenerationRecord.empty(1).withChangeLog(1)).withChangeLog(3);
         assertThat(sending(alone).logs()).isEqualTo(new Logs(List.of(1, 2, 3, 4), List.of(4)));
     }
 }

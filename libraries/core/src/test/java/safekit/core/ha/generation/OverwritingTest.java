@@ -12,7 +12,7 @@ class OverwritingTest {
     private final GenerationRecord prim =
             GenerationRecord.empty(17)
                     .first(1)
-                    .loggedIn(1)
+                    .withChangeLog(1)
                     .sending(2)
                     .offering(100, BOOT)
                     .pairedAsPrimary("node2", BOOT);

@@ -32,7 +32,7 @@ class WaitHintsTest {
 
     @Test
     void with_failover_off_it_names_the_peer_and_how_to_serve_without_it() {
-        GenerationRecord old = GenerationRecord.empty(1).first(9).loggedIn(1).stale();
+        GenerationRecord old = GenerationRecord.empty(1).first(9).withChangeLog(1).stale();
         assertThat(log(old, false)).containsOnlyOnce(OFF).contains(COMMANDS);
         assertThat(log(old, true)).doesNotContain(OFF, NEVER);
     }

@@ -1,0 +1,68 @@
+package safekit.replication.secondary;
+
+import safekit.core.replication.Receiver;
+import safekit.replication.stream.Link;
+
+/**
+ * Decides what the secondary confirms to the primary: what it has received ({@code
+ * async="second"}), or only what it has applied. Guarded by the lock of the secondary, but any
+ * thread may call {@link #onReceipt}.
+ */
+final class Acknowledger {
+    /** While more waits to be applied, this many operations are confirmed together. */
+    private static final int BATCH_SIZE = 16;
+
+    private final boolean receiptAllowed;
+    private volatile boolean onReceipt;
+    private long confirmed;
+
+    /**
+     * Starts with the {@code async} setting that the process had at its start.
+     *
+     * @param receiptAllowed whether acknowledging on receipt is allowed: this node's generation
+     *     record must state that a crash loses operations that were only received
+     */
+    Acknowledger(boolean receiptAllowed) {
+        this.receiptAllowed = receiptAllowed;
+        onReceipt = receiptAllowed;
+    }
+
+    /** Called when a session begins. The primary soon sends its {@code async} setting. */
+    void begin() {
+        onReceipt = receiptAllowed;
+        confirmed = 0;
+    }
+
+    /**
+     * Applies the primary's {@code async} setting, and causes the last acknowledgement to be
+     * repeated.
+     */
+    void setOnReceipt(boolean receipt) {
+        onReceipt = receiptAllowed && receipt;
+        confirmed = -1;
+    }
+
+    boolean onReceipt() {
+        return onReceipt;
+    }
+
+    /** Whether there is something new to confirm. */
+    boolean isDue(Receiver receiver) {
+        return receiver.confirmed(onReceipt) != confirmed;
+    }
+
+    /**
+     * Whether so many applied operations are unconfirmed that the secondary confirms them now,
+     * although more wait.
+     */
+    boolean isBatchFull(Receiver receiver) {
+        return receiver.applied() - confirmed >= BATCH_SIZE;
+    }
+
+    /** Puts a confirmation into the stream. The caller then calls {@link Link#flush}. */
+    void acknowledge(Link link, long session, Receiver receiver) {
+        confirmed = receiver.confirmed(onReceipt);
+        long received = receiptAllowed ? receiver.received() : receiver.applied();
+        link.outbox().acknowledge(session, received, receiver.applied());
+    }
+}

@@ -1,0 +1,41 @@
+package safekit.replication.stream;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayDeque;
+
+/** A pool of little-endian buffers, limited in total size. Thread-safe. */
+public final class BufferPool {
+    /** The usual size of a buffer in bytes. */
+    public static final int DEFAULT_BYTES = 256 << 10;
+
+    private final int maxBytes;
+    private final ArrayDeque<ByteBuffer> free = new ArrayDeque<>();
+    private int kept;
+
+    /**
+     * @param maxBytes the total capacity of the buffers that are kept
+     */
+    public BufferPool(int maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    /** Returns an empty buffer with at least this capacity. */
+    public synchronized ByteBuffer acquire(int capacity) {
+        ByteBuffer last = free.peekLast();
+        if (last != null && last.capacity() >= capacity) {
+            kept -= last.capacity();
+            return free.removeLast().clear();
+        }
+        int bytes = Math.max(DEFAULT_BYTES, Math.ceilDiv(capacity, DEFAULT_BYTES) * DEFAULT_BYTES);
+        return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns a buffer to the pool. It must no longer be in use. */
+    public synchronized void release(ByteBuffer buffer) {
+        if (kept + buffer.capacity() <= maxBytes) {
+            kept += buffer.capacity();
+            free.addLast(buffer);
+        }
+    }
+}
