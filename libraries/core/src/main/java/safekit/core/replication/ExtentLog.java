@@ -198,7 +198,7 @@ public final class ExtentLog {
         return (int) crc.getValue();
     }
 
-    private static int checksum(ByteBuffer bytes, int at, int length) {
+    static int checksum(ByteBuffer bytes, int at, int length) {
         var crc = new CRC32C();
         crc.update(bytes.duplicate().limit(at + length).position(at));
         return (int) crc.getValue();

@@ -3,7 +3,6 @@ package safekit.core.replication;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
-import java.util.zip.CRC32C;
 import safekit.core.base.Check;
 import safekit.core.protocol.bytes.Reader;
 import safekit.core.protocol.bytes.Refusal;
@@ -54,7 +53,7 @@ public final class FineMapFile {
             Fields.file(out, extent.file()).varint(extent.number());
             runs(out, map, extent);
         }
-        file.putInt(checksum(file, file.position()));
+        file.putInt(ExtentLog.checksum(file, 0, file.position()));
         byte[] bytes = new byte[file.position()];
         file.get(0, bytes);
         return bytes;
@@ -99,7 +98,7 @@ public final class FineMapFile {
         int version = head.u16("version");
         int oldest = head.u16("oldest version understood");
         int end = file.limit() - 4;
-        if (magic != MAGIC || end < 8 || file.getInt(end) != checksum(file, end)) {
+        if (magic != MAGIC || end < 8 || file.getInt(end) != ExtentLog.checksum(file, 0, end)) {
             throw new Refused(Refusal.Reason.CHECKSUM, "the fine map is damaged");
         }
         if (version < OLDEST || oldest > VERSION) {
@@ -155,11 +154,5 @@ public final class FineMapFile {
             map.written(file.number(), file.generation(), from, length * FineMap.BLOCK);
             at += length;
         }
-    }
-
-    private static int checksum(ByteBuffer bytes, int length) {
-        var crc = new CRC32C();
-        crc.update(bytes.duplicate().limit(length).position(0));
-        return (int) crc.getValue();
     }
 }

@@ -17,7 +17,6 @@ import safekit.core.ha.generation.GenerationComparison;
  * directories come last.
  */
 public final class ResyncPlan {
-
     /** One piece of work. File ids are those of the sender. */
     public sealed interface Work {}
 
@@ -177,5 +176,10 @@ public final class ResyncPlan {
     /** All pieces of work in their order. */
     public List<Work> work() {
         return work;
+    }
+
+    /** Whether all files are compared. */
+    public boolean isFull() {
+        return known.everything();
     }
 }

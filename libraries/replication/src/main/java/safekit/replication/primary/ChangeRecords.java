@@ -14,7 +14,6 @@ import safekit.replication.tree.TreeAccess;
 
 /** Finds out what must be in the extent log before a change is made. */
 record ChangeRecords(TreeAccess tree) {
-
     /**
      * The records that the log lacks for this change. A write to an extent that is in the log needs
      * none.

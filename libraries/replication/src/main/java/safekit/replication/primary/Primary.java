@@ -27,7 +27,6 @@ import safekit.replication.tree.TreeAccess;
  * docs/design/write-path.md follows a write through it.
  */
 public final class Primary {
-
     private final TreeAccess tree;
     private final Sender sender;
     private final ChangeLog log;

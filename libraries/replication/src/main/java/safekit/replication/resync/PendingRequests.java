@@ -3,6 +3,7 @@ package safekit.replication.resync;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import safekit.core.protocol.wire.Signal;
 
 /**
@@ -12,12 +13,7 @@ import safekit.core.protocol.wire.Signal;
 public final class PendingRequests {
     private static final int WINDOW = 64;
 
-    /** Handles the secondary's answer to one request, under the lock. */
-    public interface Callback {
-        void accept(Signal.Differences answer);
-    }
-
-    private final Map<Long, Callback> open = new HashMap<>();
+    private final Map<Long, Consumer<Signal.Differences>> open = new HashMap<>();
     private final long timeoutNanos;
     private long since;
 
@@ -27,9 +23,9 @@ public final class PendingRequests {
 
     /**
      * Registers the request with this sequence number. The caller has held the lock since sending
-     * it, so the answer cannot arrive first.
+     * it, so the answer cannot arrive first. The callback runs under the lock.
      */
-    public void register(long sequence, Callback answer) {
+    public void register(long sequence, Consumer<Signal.Differences> answer) {
         if (open.isEmpty()) {
             since = System.nanoTime();
         }
@@ -39,7 +35,7 @@ public final class PendingRequests {
     /** Called when an answer comes. One that nobody waits for is ignored. */
     public void answered(Signal.Differences answer) {
         since = System.nanoTime();
-        Callback waiting = open.remove(answer.sequence());
+        Consumer<Signal.Differences> waiting = open.remove(answer.sequence());
         if (waiting != null) {
             waiting.accept(answer);
         }

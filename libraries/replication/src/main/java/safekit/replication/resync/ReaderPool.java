@@ -3,8 +3,10 @@ package safekit.replication.resync;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
 import org.jspecify.annotations.Nullable;
 import safekit.core.replication.ResyncPacer;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.replication.primary.Sender;
 import safekit.replication.settings.FatalErrors;
@@ -27,7 +29,7 @@ public final class ReaderPool implements AutoCloseable {
      * Separate from the sender's condition, which every change of the application signals: that
      * would wake all idle threads of the resync for each write.
      */
-    private final java.util.concurrent.locks.Condition changed;
+    private final Condition changed;
 
     private boolean paced;
     private int running;
@@ -143,18 +145,13 @@ public final class ReaderPool implements AutoCloseable {
         }
     }
 
-    /** A condition for which {@link #await} waits. */
-    public interface Condition {
-        boolean holds() throws IOException;
-    }
-
     /**
      * Waits until the condition holds, without a deadline, because each wait of the readers has
      * one. The caller must not hold the lock.
      *
      * @param condition examined with the lock
      */
-    void await(Condition condition) throws IOException, Cancelled {
+    void await(Poll.Condition<IOException> condition) throws IOException, Cancelled {
         sender.lock.lock();
         try {
             check();

@@ -122,7 +122,8 @@ public final class Resync {
     private void sendLog(
             long sessionId, Link link, Signal.ExtentsPart.Which which, List<Integer> numbers)
             throws IOException {
-        List<LogRecord> records = LoggedFiles.completeForPeer(tree, localLogs(numbers)).records();
+        Extents own = sender.getWithLock(() -> log.union(numbers));
+        List<LogRecord> records = LoggedFiles.completeForPeer(tree, own).records();
         byte[] bytes = ExtentFiles.encode(records, sender.extentSize());
         int count = Math.max(1, (bytes.length + LOG_PART_BYTES - 1) / LOG_PART_BYTES);
         for (int part = 0; part < count; part++) {
@@ -132,10 +133,6 @@ public final class Resync {
             var signal = new Signal.ExtentsPart(which, part, last, Bytes.copyOf(content));
             link.put(signal.type(), sessionId, 0, Encoding.of(signal));
         }
-    }
-
-    private Extents localLogs(List<Integer> numbers) throws IOException {
-        return sender.getWithLock(() -> log.union(numbers));
     }
 
     /** Called when a session begins. The secondary's logs will come. */
@@ -216,7 +213,7 @@ public final class Resync {
                     report);
             ResyncPlan plan = planned.plan();
             progress.begin(work, plan, tooMany -> end(link, tooMany));
-            boolean everything = planned.everything();
+            boolean everything = plan.isFull();
             if (everything) {
                 for (int directory = 0; directory < tree.directories(); directory++) {
                     report.updating(directory);
@@ -280,7 +277,7 @@ public final class Resync {
     }
 
     /** Waits for the secondary's logs. */
-    private ResyncPlanner.PeerLogs awaitPeerLogs(long sessionId) throws IOException, Cancelled {
+    private ResyncPlan.NodeLogs awaitPeerLogs(long sessionId) throws IOException, Cancelled {
         sender.lock.lock();
         try {
             long deadline = System.nanoTime() + settings.lockTimeoutNanos();
@@ -291,7 +288,7 @@ public final class Resync {
                 throw new Cancelled();
             }
             Extents unknown = ExtentFiles.everything();
-            return new ResyncPlanner.PeerLogs(
+            return new ResyncPlan.NodeLogs(
                     logs.getOrDefault(CHANGES, unknown), logs.getOrDefault(ACTIVITY, unknown));
         } finally {
             sender.lock.unlock();

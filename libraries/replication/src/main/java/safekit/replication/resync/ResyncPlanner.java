@@ -29,15 +29,8 @@ import safekit.replication.tree.TreeAccess;
  * up before, while the application continues. What changes meanwhile is in the primary's own log.
  */
 final class ResyncPlanner {
-    /** The secondary's logs, as it has sent them. */
-    record PeerLogs(Extents changes, Extents activity) {}
-
     /** The plan, and which parts of its extents to examine. */
-    record Planned(ResyncPlan plan, ZoneSelector selector) {
-        boolean everything() {
-            return ResyncPlanner.everything(plan);
-        }
-    }
+    record Planned(ResyncPlan plan, ZoneSelector selector) {}
 
     private static final ResyncPlan.NodeLogs NOTHING =
             new ResyncPlan.NodeLogs(new Extents(), new Extents());
@@ -59,7 +52,7 @@ final class ResyncPlanner {
             ChangeLog log,
             GenerationComparison.Copy copy,
             GenerationRecord own,
-            PeerLogs theirs)
+            ResyncPlan.NodeLogs theirs)
             throws IOException {
         this.sender = sender;
         this.tree = tree;
@@ -67,7 +60,8 @@ final class ResyncPlanner {
         this.copy = copy;
         this.own = own;
         this.theirs =
-                new ResyncPlan.NodeLogs(translated(theirs.changes), translated(theirs.activity));
+                new ResyncPlan.NodeLogs(
+                        translated(theirs.changes()), translated(theirs.activity()));
     }
 
     /**
@@ -103,7 +97,7 @@ final class ResyncPlanner {
                 }
             }
             ResyncPlan plan = fromLogs();
-            names = everything(plan) ? Optional.empty() : Optional.of(names(plan));
+            names = plan.isFull() ? Optional.empty() : Optional.of(names(plan));
         } finally {
             sender.lock.unlock();
         }
@@ -119,12 +113,12 @@ final class ResyncPlanner {
      * interruption.
      */
     private void logPeerNames() throws IOException {
-        if (everything(ResyncPlan.of(copy, NOTHING, NOTHING))) {
+        if (ResyncPlan.of(copy, NOTHING, NOTHING).isFull()) {
             return;
         }
         ResyncPlan plan = ResyncPlan.of(copy, NOTHING, theirs);
         var records = new ArrayList<LogRecord>();
-        if (everything(plan)) {
+        if (plan.isFull()) {
             records.add(new LogRecord.Everything());
         }
         var directories = new HashSet<FileId>();
@@ -174,14 +168,10 @@ final class ResyncPlanner {
         return ResyncPlan.of(copy, mine, theirs);
     }
 
-    static boolean everything(ResyncPlan plan) {
-        return plan.work().stream().anyMatch(ResyncPlan.Everything.class::isInstance);
-    }
-
     /** Returns this plan, or a full resync if some hard links were not found. */
     private ResyncPlan resolveHardLinks(ResyncPlan plan) throws IOException {
         boolean same = sender.moves.stopUndisturbed();
-        if (everything(plan)) {
+        if (plan.isFull()) {
             return plan;
         }
         Set<Entry> names = names(plan);

@@ -103,11 +103,7 @@ public record StepRunner(Sender sender, long session, long timeoutNanos) {
         }
     }
 
-    private interface CancellableStep {
-        void run() throws IOException, Cancelled;
-    }
-
-    private void locked(CancellableStep step) throws IOException, Cancelled {
+    private void locked(ResyncWork.Piece step) throws IOException, Cancelled {
         sender.lock.lock();
         try {
             step.run();

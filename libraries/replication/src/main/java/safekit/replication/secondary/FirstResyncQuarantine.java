@@ -12,10 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import safekit.core.diagnostics.message.Message;
-import safekit.core.protocol.bytes.Bytes;
 import safekit.core.replication.FileId;
 import safekit.core.replication.Name;
-import safekit.core.replication.Operation;
 import safekit.core.replication.Path;
 import safekit.core.replication.quarantine.ManifestLine;
 import safekit.replication.quarantine.QuarantineOrder;
@@ -133,7 +131,10 @@ public final class FirstResyncQuarantine {
         int number = 0;
         for (Found each : entries) {
             checkCancelled();
-            describe(++number, each);
+            number++;
+            unwrittenLines.addAll(
+                    ManifestNames.describe(
+                            tree, number, each.node, each.node.attributes(), each.path));
             if (each.node.size() > 0) {
                 long at = writer.contentPosition() + batch.position();
                 copyContent(each, batch, writer);
@@ -143,15 +144,6 @@ public final class FirstResyncQuarantine {
         flush(batch, writer);
         writer.append(List.of(new ManifestLine.Complete()));
         order.tell().accept(Message.QUARANTINE_ENDED.line(writer.id(), bytes, number, writer.id()));
-    }
-
-    private void describe(int number, Found file) throws IOException {
-        TreeAccess.Node node = file.node;
-        Bytes target = node.symlink() ? tree.target(node.id()) : Bytes.NONE;
-        unwrittenLines.add(ManifestNames.kept(number, node, node.attributes(), file.path, target));
-        for (Operation.ExtendedAttribute one : tree.extended(node.id())) {
-            unwrittenLines.add(new ManifestLine.Extended(number, one.name(), one.value()));
-        }
     }
 
     private void copyContent(Found file, ByteBuffer batch, QuarantineWriter writer)

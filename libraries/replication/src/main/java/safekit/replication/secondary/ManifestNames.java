@@ -1,6 +1,9 @@
 package safekit.replication.secondary;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.core.replication.Attributes;
 import safekit.core.replication.Name;
@@ -13,12 +16,23 @@ final class ManifestNames {
     private ManifestNames() {}
 
     /**
-     * Makes the manifest's first line about a saved file.
+     * The manifest's lines about a saved file and its extended attributes.
      *
-     * @param attributes those that it had before the resync
-     * @param target of a symbolic link, else empty
+     * @param attributes those that the file had before the resync
      */
-    static ManifestLine.Kept kept(
+    static List<ManifestLine> describe(
+            TreeAccess tree, int number, TreeAccess.Node node, Attributes attributes, Path path)
+            throws IOException {
+        Bytes target = node.symlink() ? tree.target(node.id()) : Bytes.NONE;
+        var lines = new ArrayList<ManifestLine>();
+        lines.add(kept(number, node, attributes, path, target));
+        for (var each : tree.extended(node.id())) {
+            lines.add(new ManifestLine.Extended(number, each.name(), each.value()));
+        }
+        return lines;
+    }
+
+    private static ManifestLine.Kept kept(
             int number, TreeAccess.Node node, Attributes attributes, Path path, Bytes target) {
         return new ManifestLine.Kept(
                 number,

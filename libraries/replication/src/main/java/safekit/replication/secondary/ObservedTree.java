@@ -133,7 +133,6 @@ public final class ObservedTree extends ForwardingTree {
     /** A file of this tree while it is open for writing. */
     private record ObservedFile(FileId id, OpenFile below, OverwriteListener listener)
             implements ForwardingFile {
-
         @Override
         public void write(long offset, ByteBuffer from) throws IOException {
             listener.beforeWrite(id, offset, from.remaining());

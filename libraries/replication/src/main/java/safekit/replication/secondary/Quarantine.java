@@ -2,7 +2,6 @@ package safekit.replication.secondary;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.replication.Image;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
-import safekit.core.protocol.bytes.Bytes;
 import safekit.core.replication.Attributes;
 import safekit.core.replication.Entry;
 import safekit.core.replication.Extent;
@@ -369,13 +367,7 @@ public final class Quarantine implements OverwriteListener {
         int number = numbers.size() + 1;
         TreeAccess.Node node = of.node;
         Attributes attributes = before.getOrDefault(node.id(), node.attributes());
-        Bytes target = node.symlink() ? tree.target(node.id()) : Bytes.NONE;
-        var lines = new ArrayList<ManifestLine>();
-        lines.add(ManifestNames.kept(number, node, attributes, of.path, target));
-        for (Operation.ExtendedAttribute one : tree.extended(node.id())) {
-            lines.add(new ManifestLine.Extended(number, one.name(), one.value()));
-        }
-        to.append(lines);
+        to.append(ManifestNames.describe(tree, number, node, attributes, of.path));
         numbers.put(node.id(), number);
         return number;
     }

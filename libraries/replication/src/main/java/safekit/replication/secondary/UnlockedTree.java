@@ -205,7 +205,6 @@ public final class UnlockedTree extends ForwardingTree {
 
     /** A file that is open for writing while its flags are lifted. */
     private record UnlockedFile(OpenFile below, LiftedFlags unlocked) implements ForwardingFile {
-
         @Override
         public void close() {
             below.close();

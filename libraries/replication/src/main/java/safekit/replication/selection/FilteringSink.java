@@ -23,7 +23,6 @@ import safekit.replication.tree.TreeAccess;
  * table lookup.
  */
 final class FilteringSink implements ChangeSink {
-
     private enum Scope {
         REPLICATED,
         LOCAL,

@@ -83,7 +83,6 @@ final class LocalAclTree extends ForwardingTree {
 
     /** An open file of a {@link LocalAclTree}, whose ACLs stay as they are on this node. */
     private record LocalAclFile(OpenFile below) implements ForwardingFile {
-
         @Override
         public List<ExtendedAttribute> extended() throws IOException {
             return withoutAcls(below.extended());

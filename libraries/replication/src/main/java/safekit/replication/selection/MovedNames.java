@@ -16,7 +16,6 @@ import safekit.replication.tree.TreeAccess;
  * @param differing receives each entry that is found, but nothing below it
  */
 public record MovedNames(TreeAccess tree, Exclusions rules, Consumer<Entry> differing) {
-
     /**
      * Walks a directory that is replicated both at its path {@code before} the move and at its path
      * {@code after}. This is not recursive, because a tree may be very deep.

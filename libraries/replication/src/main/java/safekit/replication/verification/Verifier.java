@@ -10,12 +10,12 @@ import safekit.core.replication.FileId;
 import safekit.core.replication.FileQueue;
 import safekit.core.replication.Name;
 import safekit.core.replication.Operation;
+import safekit.linux.concurrent.Poll;
 import safekit.replication.primary.ChangeLocks;
 import safekit.replication.primary.Sender;
 import safekit.replication.resync.Cancelled;
 import safekit.replication.resync.DirectoryListing;
 import safekit.replication.resync.PendingRequests;
-import safekit.replication.resync.ReaderPool;
 import safekit.replication.resync.StepRunner;
 import safekit.replication.settings.CopySettings;
 import safekit.replication.tree.TreeAccess;
@@ -221,7 +221,7 @@ final class Verifier {
         await(requests::allAnswered);
     }
 
-    private void await(ReaderPool.Condition condition) throws IOException, Cancelled {
+    private void await(Poll.Condition<IOException> condition) throws IOException, Cancelled {
         sender.lock.lock();
         try {
             steps.checkActive(true);

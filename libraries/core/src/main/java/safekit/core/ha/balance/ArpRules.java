@@ -9,7 +9,6 @@ import safekit.core.config.IpAddress;
  * the node's replies carry the virtual MAC address.
  */
 record ArpRules(Plan plan, StringBuilder text) {
-
     /**
      * The nftables expression that matches an ARP request or neighbour solicitation for this
      * address.

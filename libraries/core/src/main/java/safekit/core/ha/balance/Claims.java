@@ -18,20 +18,14 @@ import safekit.core.ha.farm.Buckets;
  * by its network, several parts may have answered one client. The node that owned the bucket until
  * now has the live connection, because the bucket's owner gets each new one. If no claimant owned
  * the bucket, the node with the lowest number keeps the connection. Immutable.
+ *
+ * @param plans one for each network of the module
+ * @param owners the owners of each group's buckets
  */
-public final class Claims {
-    private final List<Plan> plans;
-    private final List<Maps.Owners> owners;
-
-    /**
-     * The claims during one move of buckets.
-     *
-     * @param plans one for each network of the module
-     * @param owners the owners of each group's buckets
-     */
-    public Claims(List<Plan> plans, List<Maps.Owners> owners) {
-        this.plans = List.copyOf(plans);
-        this.owners = List.copyOf(owners);
+public record Claims(List<Plan> plans, List<Maps.Owners> owners) {
+    public Claims {
+        plans = List.copyOf(plans);
+        owners = List.copyOf(owners);
     }
 
     /**

@@ -15,7 +15,16 @@ public sealed interface Expression {
     Truth evaluate(Resources resources);
 
     /** The resources that the condition names, from left to right. */
-    List<ResourcePattern> patterns();
+    default List<ResourcePattern> patterns() {
+        return switch (this) {
+            case Compare compare -> List.of(compare.pattern);
+            case Match match -> List.of(match.pattern, match.other);
+            case Alike alike -> inOrder(alike.left, alike.right);
+            case And and -> inOrder(and.left, and.right);
+            case Or or -> inOrder(or.left, or.right);
+            case Not not -> not.operand.patterns();
+        };
+    }
 
     /**
      * Whether the condition is true. A comparison with a resource that is still init makes it
@@ -67,11 +76,6 @@ public sealed interface Expression {
         }
 
         @Override
-        public List<ResourcePattern> patterns() {
-            return List.of(pattern);
-        }
-
-        @Override
         public String toString() {
             var printed = STATES.contains(value) ? value : '"' + value + '"';
             return pattern + " " + relation.symbol + " " + printed;
@@ -93,11 +97,6 @@ public sealed interface Expression {
         }
 
         @Override
-        public List<ResourcePattern> patterns() {
-            return List.of(pattern, other);
-        }
-
-        @Override
         public String toString() {
             return pattern + " " + relation.symbol + " " + other;
         }
@@ -112,11 +111,6 @@ public sealed interface Expression {
         }
 
         @Override
-        public List<ResourcePattern> patterns() {
-            return inOrder(left, right);
-        }
-
-        @Override
         public String toString() {
             return "(" + left + ") " + relation.symbol + " (" + right + ")";
         }
@@ -126,11 +120,6 @@ public sealed interface Expression {
         @Override
         public Truth evaluate(Resources resources) {
             return left.evaluate(resources).and(right.evaluate(resources));
-        }
-
-        @Override
-        public List<ResourcePattern> patterns() {
-            return inOrder(left, right);
         }
 
         @Override
@@ -150,11 +139,6 @@ public sealed interface Expression {
         }
 
         @Override
-        public List<ResourcePattern> patterns() {
-            return inOrder(left, right);
-        }
-
-        @Override
         public String toString() {
             return left + " || " + right;
         }
@@ -164,11 +148,6 @@ public sealed interface Expression {
         @Override
         public Truth evaluate(Resources resources) {
             return operand.evaluate(resources).not();
-        }
-
-        @Override
-        public List<ResourcePattern> patterns() {
-            return operand.patterns();
         }
 
         @Override

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * The resources of this node and of the other one at one moment: values by name, in the order of
  * the names. A name is {@code class.id}; the class is the text before the first dot. Immutable.
  */
-public final class Resources {
+public record Resources(SortedMap<String, String> local, SortedMap<String, String> remote) {
     /** The resource was not tested yet, or its checker does not run. */
     public static final String INIT = "init";
 
@@ -26,12 +26,9 @@ public final class Resources {
     /** No resource has a value yet. */
     public static final Resources NONE = new Resources(new TreeMap<>(), new TreeMap<>());
 
-    private final SortedMap<String, String> local;
-    private final SortedMap<String, String> remote;
-
-    private Resources(SortedMap<String, String> local, SortedMap<String, String> remote) {
-        this.local = Collections.unmodifiableSortedMap(local);
-        this.remote = Collections.unmodifiableSortedMap(remote);
+    public Resources {
+        local = Collections.unmodifiableSortedMap(new TreeMap<>(local));
+        remote = Collections.unmodifiableSortedMap(new TreeMap<>(remote));
     }
 
     public static Resources of(Map<String, String> local, Map<String, String> remote) {
@@ -60,15 +57,6 @@ public final class Resources {
         return new Resources(local, new TreeMap<>(values));
     }
 
-    public SortedMap<String, String> local() {
-        return local;
-    }
-
-    /** The resources of the other node. */
-    public SortedMap<String, String> remote() {
-        return remote;
-    }
-
     /**
      * The resources that a pattern means, with their values. A pattern with an id always gives one
      * resource: without a value it is init on this node and unknown on the other one. A wildcard
@@ -90,18 +78,6 @@ public final class Resources {
     Stream<String> untested(ResourcePattern pattern) {
         var side = pattern.remote() ? remote : local;
         return matching(pattern).keySet().stream().filter(name -> INIT.equals(side.get(name)));
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Resources that
-                && local.equals(that.local)
-                && remote.equals(that.remote);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * local.hashCode() + remote.hashCode();
     }
 
     @Override

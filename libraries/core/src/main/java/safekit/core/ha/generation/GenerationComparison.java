@@ -29,7 +29,6 @@ import java.util.List;
  * @param copy what the source sends to the other node; without meaning when the source is nobody
  */
 public record GenerationComparison(Relation relation, Source source, Copy copy) {
-
     /** How the data of two nodes is related. */
     public enum Relation {
         /** One of the nodes has no data yet. */

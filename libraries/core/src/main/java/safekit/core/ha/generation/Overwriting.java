@@ -13,7 +13,6 @@ import safekit.core.ha.generation.GenerationComparison.Copy;
  * @param givenUp whether an administrator gave the node's own data up
  */
 public record Overwriting(Copy plan, Keep keep, long own, long other, boolean givenUp) {
-
     /** What a node saves of its own data. */
     public enum Keep {
         /** The sender has had everything that is overwritten. */

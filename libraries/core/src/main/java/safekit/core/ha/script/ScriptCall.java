@@ -13,7 +13,6 @@ import java.util.List;
  * @param timeout the timeout, which also tells a graceful stop from a forced one
  */
 public record ScriptCall(String name, List<String> position, List<String> extra, Timeout timeout) {
-
     /** The timeouts for a script. */
     public enum Timeout {
         /** No limit: everything but stop scripts. */
