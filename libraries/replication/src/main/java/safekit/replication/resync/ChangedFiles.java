@@ -94,7 +94,8 @@ final class ChangedFiles {
             FileId directory = next.get();
             Name from = null;
             do {
-                TreeAccess.Names names = tree.listIfExists(directory, from, NAMES_PER_PAGE);
+                TreeAccess.Names names =
+                        TreeAccess.listIfExists(tree, directory, from, NAMES_PER_PAGE);
                 for (Name name : names.names()) {
                     count(directory, name);
                 }

@@ -126,7 +126,7 @@ public final class DirectoryListing {
         } finally {
             sender.lock.unlock();
         }
-        TreeAccess.Names read = tree.listIfExists(directory, from, limit);
+        TreeAccess.Names read = TreeAccess.listIfExists(tree, directory, from, limit);
         sender.lock.lock();
         try {
             filling = false;

@@ -113,10 +113,10 @@ public interface TreeAccess {
     Names list(FileId directory, @Nullable Name after, int limit) throws IOException;
 
     /** Like {@link #list(FileId, Name, int)}, but a directory that was removed is empty. */
-    default Names listIfExists(FileId directory, @Nullable Name after, int limit)
+    static Names listIfExists(TreeAccess tree, FileId directory, @Nullable Name after, int limit)
             throws IOException {
         try {
-            return list(directory, after, limit);
+            return tree.list(directory, after, limit);
         } catch (NoSuchFileException gone) {
             return new Names(List.of(), null);
         }

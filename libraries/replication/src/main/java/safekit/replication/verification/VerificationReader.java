@@ -46,7 +46,7 @@ final class VerificationReader {
     /** The names of a directory in a range, or as many of them as can be sent at once. */
     TreeAccess.Names names(FileId directory, @Nullable Name from, @Nullable Name to)
             throws IOException {
-        TreeAccess.Names all = tree.listIfExists(directory, from, MAX_NAMES);
+        TreeAccess.Names all = TreeAccess.listIfExists(tree, directory, from, MAX_NAMES);
         Name end = all.end();
         if (to == null || (end != null && end.compareTo(to) < 0)) {
             return all;
