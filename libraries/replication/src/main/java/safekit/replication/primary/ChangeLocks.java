@@ -38,10 +38,10 @@ public final class ChangeLocks {
         @Nullable FileId victim;
 
         /**
-         * The answers that the worker has to send when it releases the lock. Only that worker uses
+         * The replies that the worker has to send when it releases the lock. Only that worker uses
          * them.
          */
-        final ReplyBatch answers = new ReplyBatch();
+        final ReplyBatch replies = new ReplyBatch();
 
         /** The position of this change among all that have begun. */
         long number;

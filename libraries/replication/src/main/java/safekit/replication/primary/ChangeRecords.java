@@ -62,9 +62,8 @@ record ChangeRecords(TreeAccess tree) {
             }
             case LINK -> {
                 addName(records, changed.entry(), tracker);
-                if (tree.path(file)
-                        .isEmpty()) { // The file gets its first name, under which its earlier
-                    // writes are found.
+                if (tree.path(file).isEmpty()) {
+                    // The file gets its first name, under which its earlier writes are found.
                     records.add(new LogRecord.Node(file, changed.entry()));
                 }
             }

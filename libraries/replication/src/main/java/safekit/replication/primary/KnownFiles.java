@@ -221,8 +221,8 @@ public final class KnownFiles {
         if (node.symlink()) {
             sender.sendInternal(createOperation(entry, node));
             List<Operation.ExtendedAttribute> extended = tree.extended(node.id());
-            if (!extended.isEmpty()) { // The secondary has cleared the attributes of a link that it
-                // already had.
+            if (!extended.isEmpty()) {
+                // The secondary has cleared the attributes of a link that it already had.
                 sender.sendInternal(new Operation.Extended(node.id(), extended));
             }
         }

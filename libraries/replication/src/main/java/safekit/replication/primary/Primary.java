@@ -97,7 +97,7 @@ public final class Primary {
 
     int before(FileChange changed) {
         sender.lock.lock();
-        ReplyBatch answers = sender.changeLocks.of(changed.change()).answers;
+        ReplyBatch replies = sender.changeLocks.of(changed.change()).replies;
         try {
             int refusal = admit(changed);
             if (refusal == 0) {
@@ -107,10 +107,10 @@ public final class Primary {
         } catch (IOException failed) {
             return EIO;
         } finally {
-            sender.collectReplies(answers);
+            sender.collectReplies(replies);
             sender.lock.unlock();
             sender.flush(changed.change().kind == Change.Kind.SYNC);
-            answers.send();
+            replies.send();
         }
     }
 
@@ -149,17 +149,17 @@ public final class Primary {
                 return refusal;
             }
             boolean throttled = sender.throttles(changed.change());
-            if (throttled) { // Throttling means that the secondary responds, so restart the
-                // timeout.
+            if (throttled) {
+                // Throttling means that the secondary responds, so restart the timeout.
                 deadline = System.nanoTime() + timeoutNanos;
             }
             boolean room = !throttled && !sender.isCongested();
-            boolean now =
+            boolean ready =
                     room && !isBlocked(changed) && canResolvePaths(changed) && !log.isBroken();
-            if (now && appendMissingRecords(changed)) {
+            if (ready && appendMissingRecords(changed)) {
                 continue; // The lock was released, so check everything again.
             }
-            if (now && tryIntroduce(changed)) {
+            if (ready && tryIntroduce(changed)) {
                 return 0;
             }
             if (!sender.await(deadline)) {
@@ -326,20 +326,19 @@ public final class Primary {
             ended(changed, pending, errno, reply);
         } finally {
             sender.changeLocks.end(pending);
-            sender.collectReplies(pending.answers);
+            sender.collectReplies(pending.replies);
             awaited = sender.inFlight().isReplyPending(pending.sequence);
             sender.changed.signalAll();
             sender.lock.unlock();
         }
         sender.flush(awaited);
-        pending.answers.send();
+        pending.replies.send();
     }
 
     private void ended(
             FileChange changed, ChangeLocks.PendingChange pending, int errno, Reply reply) {
-        if (pending.dataSent) { // Only now, or a tick could send the modification time from before
-            // the
-            // write.
+        if (pending.dataSent) {
+            // Only now, or a tick could send the modification time from before the write.
             sender.markTimesDirty(pending.file);
         }
         if (errno == 0) {
@@ -381,12 +380,12 @@ public final class Primary {
         if (pending.sequence != 0) {
             flight.done(pending.sequence, aborted ? null : reply);
             if (aborted) {
-                pending.answers.add(reply, EIO);
+                pending.replies.add(reply, EIO);
             }
         } else if (changed.change().kind != Change.Kind.SYNC) {
-            pending.answers.add(reply, aborted ? EIO : 0);
+            pending.replies.add(reply, aborted ? EIO : 0);
         } else if (pending.barrier == 0 || aborted) {
-            pending.answers.add(reply, flight.outstanding().passed(pending.barrier) ? 0 : EIO);
+            pending.replies.add(reply, flight.outstanding().passed(pending.barrier) ? 0 : EIO);
         } else {
             flight.synced(pending.barrier, pending.begun, reply);
         }
@@ -399,8 +398,8 @@ public final class Primary {
     private void repairFailed(FileChange changed, ChangeLocks.PendingChange pending)
             throws IOException {
         if (changed.change().kind == Change.Kind.ALLOCATE) {
-            sender.markTimesDirty(
-                    pending.file); // The file may have been extended and truncated again.
+            // The file may have been extended and truncated again.
+            sender.markTimesDirty(pending.file);
         }
         if (changed.change().kind == Change.Kind.RENAME) {
             translator.touchParents(changed); // ext4 makes a whiteout before it refuses.

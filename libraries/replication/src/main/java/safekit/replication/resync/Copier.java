@@ -300,8 +300,8 @@ final class Copier implements AutoCloseable {
                 () -> {
                     boolean here = sender.known.introduce(entry.parent());
                     if (!here || !tree.stat(entry.parent()).directory()) {
-                        return; // The plan also has the parent's name, or that of the file it
-                        // replaced.
+                        // The plan also has the parent's name, or that of the file it replaced.
+                        return;
                     }
                     Optional<TreeAccess.Node> node = tree.lookup(entry.parent(), entry.name());
                     if (node.isPresent()) {

@@ -107,7 +107,10 @@ public final class FirstResyncQuarantine {
         return found;
     }
 
-    /** A hash that changes with any file, because it covers inode numbers and change times. */
+    /**
+     * A hash that changes with any file, because it covers inode numbers and change times. It is
+     * stored, and depends on the {@code toString} of these records.
+     */
     private long fingerprint() {
         long hash = 0xcbf29ce484222325L; // FNV-1a
         for (Found each : entries) {

@@ -135,9 +135,8 @@ public final class Secondary {
                 () -> {
                     failed = false;
                     unconfirmed.clear();
-                    failureUnreported &=
-                            !resync; // It is in the primary's activity log, so the resync copies
-                    // it.
+                    // A lost change is in the primary's activity log, so a resync copies it.
+                    failureUnreported &= !resync;
                     lost &= !resync;
                     abortFreeze(ROLE_CHANGED);
                     acknowledger.begin();

@@ -186,7 +186,7 @@ public final class Tables {
 
     /**
      * Writes the rules for connections that stay with a node although their bucket has another
-     * owner. When a client starts over from the same port, that no longer holds for it.
+     * owner. When a client reconnects from the same port, that no longer holds for it.
      */
     private void kept(String flow, String family) {
         String node = "meta mark set %s map @kept%s".formatted(flow, family);
