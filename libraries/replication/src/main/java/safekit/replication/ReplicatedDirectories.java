@@ -26,7 +26,7 @@ import safekit.linux.mount.WriteProtection;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
-import safekit.replication.quarantine.QuarantineOrder;
+import safekit.replication.quarantine.QuarantineRequest;
 import safekit.replication.secondary.FirstResyncQuarantine;
 import safekit.replication.selection.Exclusions;
 import safekit.replication.selection.Selection;
@@ -144,7 +144,7 @@ public final class ReplicatedDirectories implements Closeable {
     }
 
     /** Copies all replicated files to a quarantine; see {@link FirstResyncQuarantine#save}. */
-    public void saveOwnFiles(LongFunction<QuarantineOrder> orders, BooleanSupplier cancelled)
+    public void saveOwnFiles(LongFunction<QuarantineRequest> orders, BooleanSupplier cancelled)
             throws IOException {
         new FirstResyncQuarantine(tree(), cancelled).save(orders);
     }

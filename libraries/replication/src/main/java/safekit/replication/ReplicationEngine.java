@@ -26,17 +26,17 @@ import safekit.replication.primary.ChangeLog;
 import safekit.replication.primary.Primary;
 import safekit.replication.primary.Sender;
 import safekit.replication.primary.TrafficMeter;
-import safekit.replication.quarantine.QuarantineOrder;
+import safekit.replication.quarantine.QuarantineRequest;
 import safekit.replication.resync.Resync;
 import safekit.replication.secondary.OverwriteListener;
 import safekit.replication.secondary.Quarantine;
 import safekit.replication.secondary.Secondary;
 import safekit.replication.secondary.UnlockedTree;
 import safekit.replication.settings.FatalErrors;
-import safekit.replication.settings.Figures;
 import safekit.replication.settings.FrozenFiles;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
+import safekit.replication.settings.StreamStatistics;
 import safekit.replication.settings.Tuning;
 import safekit.replication.stream.Connection;
 import safekit.replication.stream.Endpoint;
@@ -73,7 +73,7 @@ public final class ReplicationEngine implements AutoCloseable {
     private final Connection connection;
     private final Resync resync;
     private final Verifications verifications;
-    private final Inquiries inquiries;
+    private final ReplicationQueries inquiries;
     private final Barriers barriers;
     private volatile long stalledSession;
 
@@ -142,7 +142,7 @@ public final class ReplicationEngine implements AutoCloseable {
                 new FrameDispatcher(
                         this, settings, sender, secondary, resync, barriers, report, verifications);
         connection = new Connection(settings, endpoint, traffic, report, dispatcher);
-        inquiries = new Inquiries(sender, tree, log, resync, verifications, this::verify);
+        inquiries = new ReplicationQueries(sender, tree, log, resync, verifications, this::verify);
         begin();
     }
 
@@ -170,7 +170,7 @@ public final class ReplicationEngine implements AutoCloseable {
     }
 
     /** The stream's statistics since the last call. Only one thread may call this. */
-    public Figures figures() {
+    public StreamStatistics figures() {
         return meter.figures(System.nanoTime());
     }
 
@@ -285,7 +285,7 @@ public final class ReplicationEngine implements AutoCloseable {
      *
      * @param order where to save the changes that the primary never had; empty if there are none
      */
-    public void receive(long session, GenerationRecord own, Optional<QuarantineOrder> order) {
+    public void receive(long session, GenerationRecord own, Optional<QuarantineRequest> order) {
         log.runLocked(sender, log::follow);
         connection.session(session);
         secondarySession = session;
@@ -306,7 +306,7 @@ public final class ReplicationEngine implements AutoCloseable {
      * the logs are incomplete.
      */
     private OverwriteListener quarantineListener(
-            Optional<QuarantineOrder> order, GenerationRecord own) throws IOException {
+            Optional<QuarantineRequest> order, GenerationRecord own) throws IOException {
         if (order.isEmpty()) {
             return OverwriteListener.NONE;
         }
@@ -363,7 +363,7 @@ public final class ReplicationEngine implements AutoCloseable {
     }
 
     /** Answers an administrator's questions about the data. */
-    public Inquiries inquiries() {
+    public ReplicationQueries inquiries() {
         return inquiries;
     }
 

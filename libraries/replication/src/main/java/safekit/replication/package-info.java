@@ -15,7 +15,7 @@
  *       and returns events
  *   <li>{@code FrameDispatcher}: passes incoming frames to their handlers
  *   <li>{@code Barriers}: drains, syncs and checkpoints
- *   <li>{@link safekit.replication.Inquiries}: answers an administrator's queries
+ *   <li>{@link safekit.replication.ReplicationQueries}: answers an administrator's queries
  *   <li>{@link safekit.replication.ReplicatedDirectories}: mounts, write-protects and marks the
  *       directories
  *   <li>{@code MountCheck}: detects hung mounts

@@ -8,7 +8,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
-import safekit.replication.settings.Figures;
+import safekit.replication.settings.StreamStatistics;
 
 @Timeout(180)
 class CompressionTest {
@@ -26,7 +26,7 @@ class CompressionTest {
             new Application(pair.primary.other, 1, 6).steps(50);
             pair.quiesce();
             Trees.equal(pair, "compression");
-            Figures sent = pair.primary.replication.figures();
+            StreamStatistics sent = pair.primary.replication.figures();
             return (double) sent.out() / (sent.replication() + sent.resync());
         }
     }

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
-import safekit.replication.settings.CopyProgress;
 import safekit.replication.settings.Report;
+import safekit.replication.settings.ResyncStatistics;
 
 /** What the secondary is told of a copy, and how fast a copy may be. */
 @Timeout(120)
@@ -63,9 +63,9 @@ class CopyTest {
             Files.write(pair.primary.directory.resolve("large"), noise(20_000_000));
             Files.write(pair.secondary.directory.resolve("large"), noise(20_000_001));
             pair.beginCopy(GenerationComparison.Copy.EVERYTHING);
-            Inquiries primary = pair.primary.replication.inquiries();
+            ReplicationQueries primary = pair.primary.replication.inquiries();
             Host.until(() -> primary.progress().bytesDone() > 0);
-            CopyProgress progress = primary.progress();
+            ResyncStatistics progress = primary.progress();
             long allowed = (long) (bytesPerSecond * (progress.seconds() + 2));
             assertThat(progress.bytesDone()).isLessThan(allowed);
         }

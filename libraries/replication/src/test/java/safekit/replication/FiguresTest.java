@@ -7,7 +7,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
-import safekit.replication.settings.Figures;
+import safekit.replication.settings.StreamStatistics;
 
 /** The figures of the replication stream. */
 @Timeout(90)
@@ -27,13 +27,13 @@ class FiguresTest {
             Files.write(pair.primary.directory.resolve("before"), bytes());
             assertThat(pair.primary.replication.figures().replication()).isZero();
             pair.copy(GenerationComparison.Copy.EVERYTHING);
-            Figures copied = pair.primary.replication.figures();
+            StreamStatistics copied = pair.primary.replication.figures();
             assertThat(copied.resync()).isPositive();
             assertThat(copied.out()).isGreaterThanOrEqualTo(copied.resync());
             assertThat(pair.secondary.replication.figures().in()).isPositive();
 
             Files.write(pair.primary.directory.resolve("after"), bytes());
-            Figures written = pair.primary.replication.figures();
+            StreamStatistics written = pair.primary.replication.figures();
             assertThat(written.replication()).isPositive();
             assertThat(written.resync()).isZero();
             assertThat(written.answered()).isPositive();
@@ -52,8 +52,8 @@ class FiguresTest {
             pair.alone();
             Files.write(pair.primary.directory.resolve("file"), bytes());
             assertThat(pair.primary.replication.figures())
-                    .isEqualTo(new Figures(0, 0, 0, 0, 0, 0, 0, BYTES, 0, 0));
-            assertThat(pair.primary.replication.figures()).isEqualTo(Figures.NONE);
+                    .isEqualTo(new StreamStatistics(0, 0, 0, 0, 0, 0, 0, BYTES, 0, 0));
+            assertThat(pair.primary.replication.figures()).isEqualTo(StreamStatistics.NONE);
         }
     }
 }

@@ -35,9 +35,9 @@ import safekit.core.protocol.wire.Identity;
 import safekit.core.protocol.wire.KeyExchange;
 import safekit.core.protocol.wire.Lane;
 import safekit.core.replication.CommitWindow;
-import safekit.replication.settings.CopySettings;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
+import safekit.replication.settings.ResyncSettings;
 import safekit.replication.settings.Tuning;
 import safekit.replication.stream.ConnectAttempt;
 import safekit.replication.stream.Endpoint;
@@ -339,7 +339,7 @@ final class HandshakeTest {
                 new Tuning(
                         false,
                         CommitWindow.WRITE,
-                        new CopySettings(0, SECONDS.toNanos(20), 1, 1 << 20, 0)),
+                        new ResyncSettings(0, SECONDS.toNanos(20), 1, 1 << 20, 0)),
                 SECONDS.toNanos(1),
                 1 << 20,
                 Path.of("/nowhere"));

@@ -33,9 +33,9 @@ import safekit.linux.file.LowerTree;
 import safekit.linux.fuse.FuseMount;
 import safekit.linux.fuse.FuseOptions;
 import safekit.replication.selection.Selection;
-import safekit.replication.settings.CopySettings;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
+import safekit.replication.settings.ResyncSettings;
 import safekit.replication.settings.Tuning;
 import safekit.replication.tree.CountedTree;
 import safekit.replication.tree.HandleTree;
@@ -157,7 +157,7 @@ final class Host implements AutoCloseable {
         return new Tuning(
                 onReceipt,
                 commit,
-                new CopySettings(copyBytesPerSecond, SECONDS.toNanos(20), 6, 1 << 20, 0));
+                new ResyncSettings(copyBytesPerSecond, SECONDS.toNanos(20), 6, 1 << 20, 0));
     }
 
     /** {@code async} changes while the node runs. */

@@ -17,7 +17,7 @@ import safekit.core.protocol.bytes.Bytes;
 import safekit.core.replication.quarantine.ManifestLine;
 import safekit.core.replication.quarantine.QuarantineReason;
 import safekit.linux.file.LowerTree;
-import safekit.replication.quarantine.QuarantineOrder;
+import safekit.replication.quarantine.QuarantineRequest;
 import safekit.replication.quarantine.Quarantines;
 import safekit.replication.quarantine.Restorer;
 import safekit.replication.secondary.FirstResyncQuarantine;
@@ -42,12 +42,12 @@ class OwnFilesTest {
         }
     }
 
-    private QuarantineOrder order(long fingerprint) {
+    private QuarantineRequest order(long fingerprint) {
         String reason = QuarantineReason.FIRST_RESYNC.text();
         var heading =
                 new ManifestLine.Heading("2026-11-28T09:40:00Z", fingerprint, 0, true, reason);
         var root = new ManifestLine.Root(0, Bytes.copyOf("/db".getBytes(StandardCharsets.UTF_8)));
-        return new QuarantineOrder(all, heading, List.of(root), _ -> {});
+        return new QuarantineRequest(all, heading, List.of(root), _ -> {});
     }
 
     @Test

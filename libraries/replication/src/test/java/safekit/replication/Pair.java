@@ -15,7 +15,7 @@ import safekit.core.ha.generation.Standing;
 import safekit.core.ha.mirror.Control;
 import safekit.core.ha.mirror.Effect.AckRule;
 import safekit.core.ha.mirror.Event;
-import safekit.replication.quarantine.QuarantineOrder;
+import safekit.replication.quarantine.QuarantineRequest;
 
 /** Two engines on one machine over loopback TCP, driven as the mirror machine drives them. */
 final class Pair implements AutoCloseable {
@@ -30,7 +30,7 @@ final class Pair implements AutoCloseable {
     long session = 100;
 
     /** Where the secondary keeps what is overwritten. */
-    Optional<QuarantineOrder> order = Optional.empty();
+    Optional<QuarantineRequest> order = Optional.empty();
 
     private int nextLog = 2;
     private final Host.Options options;

@@ -16,7 +16,7 @@ import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.ha.mirror.Event;
 import safekit.core.replication.quarantine.Manifest;
 import safekit.core.replication.quarantine.ManifestLine;
-import safekit.replication.quarantine.QuarantineOrder;
+import safekit.replication.quarantine.QuarantineRequest;
 import safekit.replication.quarantine.Quarantines;
 
 /** A quarantine that could not begin neither stops the resync nor loses what it is for. */
@@ -36,7 +36,7 @@ class QuarantineBeginsTest {
         Files.writeString(pair.primary.directory.resolve("d/file"), "of the other one");
         var all = new Quarantines(pair.base.resolve("quarantine"));
         var heading = new ManifestLine.Heading("2026-11-28T09:40:00Z", 0x10, 0x20, false, "a test");
-        pair.order = Optional.of(new QuarantineOrder(all, heading, List.of(), _ -> {}));
+        pair.order = Optional.of(new QuarantineRequest(all, heading, List.of(), _ -> {}));
         return all;
     }
 

@@ -36,7 +36,7 @@ import safekit.core.replication.Operation;
 import safekit.core.replication.quarantine.Manifest;
 import safekit.core.replication.quarantine.ManifestLine;
 import safekit.linux.file.LowerTree;
-import safekit.replication.quarantine.QuarantineOrder;
+import safekit.replication.quarantine.QuarantineRequest;
 import safekit.replication.quarantine.Quarantines;
 import safekit.replication.quarantine.Restorer;
 import safekit.replication.secondary.ObservedTree;
@@ -190,7 +190,7 @@ class QuarantineTest {
         var own = new Extents();
         own.add(new LogRecord.NameOf(entry(tree, "/d/x")));
         var all = new Quarantines(base.resolve("quarantine"));
-        QuarantineOrder order = order(all, false, told::add).orElseThrow();
+        QuarantineRequest order = order(all, false, told::add).orElseThrow();
         OverwriteListener keeper = Quarantine.of(order, tree, own, Host.EXTENT);
         var overwritten = new ObservedTree(tree, keeper);
         overwritten.rename(entry(tree, from), entry(tree, to), how);
@@ -355,15 +355,15 @@ class QuarantineTest {
         pair.quiesce();
     }
 
-    private Optional<QuarantineOrder> order(Pair pair, boolean byFile) {
+    private Optional<QuarantineRequest> order(Pair pair, boolean byFile) {
         return order(quarantines(pair), byFile, told::add);
     }
 
-    private static Optional<QuarantineOrder> order(
+    private static Optional<QuarantineRequest> order(
             Quarantines all, boolean byFile, Consumer<LogLine> tell) {
         var heading = new ManifestLine.Heading("2026-11-28T09:40:00Z", OWN, 0x20, byFile, "a test");
         var roots = List.of(root(0, "/first"), root(1, "/second"));
-        return Optional.of(new QuarantineOrder(all, heading, roots, tell));
+        return Optional.of(new QuarantineRequest(all, heading, roots, tell));
     }
 
     private static ManifestLine.Root root(int directory, String path) {

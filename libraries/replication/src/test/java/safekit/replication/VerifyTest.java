@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.replication.CommitWindow;
-import safekit.replication.settings.CopySettings;
+import safekit.replication.settings.ResyncSettings;
 import safekit.replication.settings.Tuning;
 import safekit.replication.settings.Verification;
 
@@ -40,7 +40,7 @@ class VerifyTest {
     }
 
     private static Verification verified(Pair pair) {
-        Inquiries secondary = pair.secondary.replication.inquiries();
+        ReplicationQueries secondary = pair.secondary.replication.inquiries();
         assertThat(secondary.verify()).isEmpty();
         Host.until(() -> secondary.verification(0).phase() == Verification.Phase.DONE);
         return secondary.verification(0);
@@ -159,7 +159,7 @@ class VerifyTest {
                 file.setLength(size);
             }
             pair.quiesce();
-            var small = new CopySettings(0, TimeUnit.SECONDS.toNanos(20), 1, zone, 0);
+            var small = new ResyncSettings(0, TimeUnit.SECONDS.toNanos(20), 1, zone, 0);
             pair.primary.replication.reopen();
             pair.primary.replication.tune(new Tuning(true, CommitWindow.WRITE, small));
             Verification view = verified(pair);
@@ -173,7 +173,7 @@ class VerifyTest {
     @Test
     void any_packet_size_compares_the_same_blocks() throws Exception {
         try (var pair = pair()) {
-            var odd = new CopySettings(0, TimeUnit.SECONDS.toNanos(20), 1, 100_000, 0);
+            var odd = new ResyncSettings(0, TimeUnit.SECONDS.toNanos(20), 1, 100_000, 0);
             pair.primary.replication.tune(new Tuning(true, CommitWindow.WRITE, odd));
             Verification view = verified(pair);
             assertThat(view.problem()).isEmpty();

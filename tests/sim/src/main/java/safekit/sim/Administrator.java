@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import safekit.core.ha.generation.GenerationRecord;
-import safekit.core.ha.generation.PolicyMoments;
+import safekit.core.ha.generation.PolicyTransitions;
 import safekit.core.ha.generation.SyncPolicy;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.Event;
@@ -107,12 +107,12 @@ final class Administrator {
         disk.memory[block] = world.oracle.written(block, disk.memory[block], host.index);
         disk.sync();
         disk.changedOutside = true;
-        change(host, PolicyMoments::opened);
+        change(host, PolicyTransitions::opened);
     }
 
     void full(Host host) {
         if (stopped(host)) {
-            change(host, PolicyMoments::full);
+            change(host, PolicyTransitions::full);
         } else {
             ask(host, SyncPolicy.Kind.FULL, "");
         }
@@ -124,7 +124,7 @@ final class Administrator {
         if (stopped(host)) {
             boolean whole = host.disk.generation.consistent();
             host.disk.sync();
-            change(host, t -> whole ? PolicyMoments.backedUp(t, uid, true) : t);
+            change(host, t -> whole ? PolicyTransitions.backedUp(t, uid, true) : t);
         } else {
             ask(host, SyncPolicy.Kind.PRIM, uid);
         }
@@ -162,7 +162,7 @@ final class Administrator {
         Arrays.setAll(host.disk.memory, copied.blocks::get);
         host.disk.sync();
         host.disk.changedOutside = true;
-        change(host, t -> PolicyMoments.restored(t, uid, true));
+        change(host, t -> PolicyTransitions.restored(t, uid, true));
         return true;
     }
 
@@ -174,7 +174,7 @@ final class Administrator {
             if (policy.kind() == SyncPolicy.Kind.HELD && host.phase() == Phase.WAITING) {
                 host.command(Command.second);
             } else if (policy.kind() == SyncPolicy.Kind.HELD && stopped(host)) {
-                change(host, PolicyMoments::normal);
+                change(host, PolicyTransitions::normal);
             } else if (policy.external()
                     && (stopped(host) || (state != null && state.tasksDone()))) {
                 full(host);

@@ -15,7 +15,7 @@ import safekit.core.ha.failover.DefaultRules;
 import safekit.core.ha.failover.Resources;
 import safekit.core.ha.failover.Rule;
 import safekit.core.ha.failover.RuleAction;
-import safekit.core.ha.failover.RuleBook;
+import safekit.core.ha.failover.RuleEvaluator;
 import safekit.core.ha.failover.RuleParser;
 import safekit.core.ha.failover.RuleSet;
 import safekit.core.ha.failover.RuleText;
@@ -29,7 +29,7 @@ import safekit.sim.chance.Draw;
  * Simulates what one host depends on, such as a router, and the checkers that test it. The
  * product's own failover rules look at the results, and the module does what the rules want.
  */
-final class Checkers implements RuleBook.Wanted {
+final class Checkers implements RuleEvaluator.Wanted {
     private static final long MILLI = 1_000_000L;
 
     /**
@@ -64,7 +64,7 @@ final class Checkers implements RuleBook.Wanted {
     private final Set<String> broken = new HashSet<>();
     private final Map<String, String> said = new TreeMap<>();
     private final Map<String, String> heard = new TreeMap<>();
-    private RuleBook book;
+    private RuleEvaluator book;
     private long life = -1;
     private @Nullable Checkers peer;
 
@@ -88,7 +88,7 @@ final class Checkers implements RuleBook.Wanted {
         Set<String> late = Set.copyOf(ALL.subList(EARLY, ALL.size()));
         Duration period = Duration.ofNanos(2 * world.pulseNanos);
         rules = new RuleSet(all, List.of(), late, period, period.multipliedBy(2));
-        book = new RuleBook(rules, this);
+        book = new RuleEvaluator(rules, this);
     }
 
     /** Now and then lets something break or work again. */
@@ -122,7 +122,7 @@ final class Checkers implements RuleBook.Wanted {
             life = host.life();
             said.clear();
             heard.clear();
-            book = new RuleBook(rules, this);
+            book = new RuleEvaluator(rules, this);
         }
         MirrorState state = host.state();
         if (state != null && host.runs()) {

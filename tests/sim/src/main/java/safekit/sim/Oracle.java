@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import safekit.core.ha.generation.GenerationRecord;
-import safekit.core.ha.generation.Overwriting;
+import safekit.core.ha.generation.OverwritePlan;
 import safekit.core.ha.generation.Standing;
 import safekit.core.ha.mirror.Phase;
 import safekit.sim.disk.Layout;
@@ -243,8 +243,8 @@ final class Oracle {
      * A copy begins: what this host alone has acknowledged, and the sender lacks, must be saved
      * before it is overwritten.
      */
-    void overwrites(Host receiver, Overwriting overwriting) {
-        if (overwriting.keep() != Overwriting.Keep.NOTHING) {
+    void overwrites(Host receiver, OverwritePlan overwriting) {
+        if (overwriting.keep() != OverwritePlan.Keep.NOTHING) {
             return;
         }
         int[] theirs = world.peer(receiver).disk.memory;

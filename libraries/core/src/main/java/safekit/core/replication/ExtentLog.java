@@ -27,7 +27,7 @@ public final class ExtentLog {
     public static final int BATCH_MAX = 1 << 20;
 
     /** The most bytes that one record needs in a batch. */
-    public static final int FACT_MAX = 1 + 12 + 12 + 2 + Name.MAX;
+    public static final int MAX_RECORD_BYTES = 1 + 12 + 12 + 2 + Name.MAX;
 
     /** The version of the format that is written. */
     public static final int VERSION = 1;

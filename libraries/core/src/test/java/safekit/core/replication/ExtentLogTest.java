@@ -15,7 +15,7 @@ import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.bytes.Seeds;
 
 class ExtentLogTest {
-    private static final int FACTS_MAX = 100_000;
+    private static final int MAX_RECORDS = 100_000;
     private static final int SECTOR = 512;
     private static final ExtentLog.Header HEADER = new ExtentLog.Header(9, 4 << 20, 77);
 
@@ -56,7 +56,7 @@ class ExtentLogTest {
     }
 
     private static ExtentLog.Contents read(byte[] bytes) throws Refused {
-        return ExtentLog.read(ByteBuffer.wrap(bytes), FACTS_MAX);
+        return ExtentLog.read(ByteBuffer.wrap(bytes), MAX_RECORDS);
     }
 
     @Test
@@ -202,7 +202,7 @@ class ExtentLogTest {
                 300,
                 random -> {
                     byte[] good = Arrays.copyOf(log(random, 3).bytes(), 2048);
-                    Abuse.noise(random, good, bytes -> ExtentLog.read(bytes, FACTS_MAX));
+                    Abuse.noise(random, good, bytes -> ExtentLog.read(bytes, MAX_RECORDS));
                 });
     }
 

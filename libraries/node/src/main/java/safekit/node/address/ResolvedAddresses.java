@@ -10,7 +10,7 @@ import safekit.core.config.HostAddress;
 import safekit.core.config.module.address.AddressConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.node.home.ModuleHome;
-import safekit.node.store.KeptValues;
+import safekit.node.store.StoredValues;
 
 /**
  * Finds the addresses for the names of virtual addresses when the module process starts. They are
@@ -50,7 +50,7 @@ public final class ResolvedAddresses {
      */
     static Map<String, InetAddress> kept(ModuleHome home, VirtualIp vip) throws IOException {
         var resolved = new TreeMap<String, InetAddress>();
-        KeptValues kept = kept(home);
+        StoredValues kept = kept(home);
         for (HostAddress each : addresses(vip)) {
             String literal = each.isName() ? kept.text(each.host(), "") : each.host();
             if (!literal.isEmpty()) {
@@ -67,7 +67,7 @@ public final class ResolvedAddresses {
                 .toList();
     }
 
-    private static KeptValues kept(ModuleHome home) throws IOException {
-        return KeptValues.open(home.userVar().resolve("addresses"));
+    private static StoredValues kept(ModuleHome home) throws IOException {
+        return StoredValues.open(home.userVar().resolve("addresses"));
     }
 }

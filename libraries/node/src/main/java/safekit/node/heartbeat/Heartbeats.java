@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import safekit.core.ha.mirror.Heartbeat;
-import safekit.core.protocol.bytes.Drops;
 import safekit.core.protocol.bytes.Refusal;
+import safekit.core.protocol.bytes.RefusalCounters;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.wire.ClusterKey;
 import safekit.core.protocol.wire.Envelope;
@@ -54,7 +54,7 @@ public final class Heartbeats implements AutoCloseable {
     private final Seals writing;
     private final Seals reading;
     private final RivalKey derived;
-    private final Drops drops;
+    private final RefusalCounters drops;
     private final Selector selector;
     private final Thread thread;
     private final ByteBuffer out =
@@ -75,7 +75,7 @@ public final class Heartbeats implements AutoCloseable {
         this.identity = identity;
         this.proxySpeaker = proxySpeaker;
         this.listener = listener;
-        drops = before == null ? new Drops() : before.drops;
+        drops = before == null ? new RefusalCounters() : before.drops;
         sequence = before == null ? 0 : before.sequence;
         // Networks on which this node has the same address share a socket: only one can be bound.
         var sockets = new HashMap<InetSocketAddress, LanSocket>();

@@ -42,7 +42,7 @@ public final class LinkConnection implements MessageChannel {
 
     private static final Duration NO_TIMEOUT = Duration.ZERO;
     private static final int LARGEST =
-            LocalCodec.HEADER_BYTES + LocalCodec.LARGEST_BODY + Sealer.TAG;
+            LocalCodec.HEADER_BYTES + LocalCodec.MAX_BODY_BYTES + Sealer.TAG;
 
     /**
      * The largest message that is read before the caller has shown that it has the key. Callers

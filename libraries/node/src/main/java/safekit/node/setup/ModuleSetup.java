@@ -178,7 +178,7 @@ public record ModuleSetup(
         if (reached.size() == 2) {
             return reached;
         }
-        KeptPair kept = KeptPair.read(home);
+        PairFile kept = PairFile.read(home);
         if (!kept.obstacle().isEmpty()) {
             throw new StartDeferredException(kept.obstacle());
         }

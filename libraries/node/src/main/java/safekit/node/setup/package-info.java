@@ -5,7 +5,7 @@
  * <ul>
  *   <li>{@link safekit.node.setup.ModuleSetup}: all that a mirror needs to know before it begins.
  *   <li>{@link safekit.node.setup.ActiveConfig}, {@link safekit.node.setup.ActiveCluster}, {@link
- *       safekit.node.setup.ModuleKey}, {@link safekit.node.setup.KeptPair}: what it is made from.
+ *       safekit.node.setup.ModuleKey}, {@link safekit.node.setup.PairFile}: what it is made from.
  * </ul>
  */
 package safekit.node.setup;

@@ -13,7 +13,7 @@
  *   <li>{@link safekit.node.store.ResourceStore}: resources and their history
  *   <li>{@link safekit.node.store.CommandLog}: commands of the node
  *   <li>{@link safekit.node.store.GenerationFile}: the durable generation record
- *   <li>{@link safekit.node.store.KeptValues}: a few durable values in a text file
+ *   <li>{@link safekit.node.store.StoredValues}: a few durable values in a text file
  *   <li>{@link safekit.node.store.Dates}: microseconds to local time
  *   <li>{@link safekit.node.store.SqliteLibrary}: where its native code is
  * </ul>

@@ -257,8 +257,8 @@ final class StoresTest {
     @Test
     void kept_values_survive() throws Exception {
         Path file = directory.resolve("kept");
-        KeptValues.open(file).put(Map.of("count", "3", "word", "a=b"));
-        KeptValues again = KeptValues.open(file);
+        StoredValues.open(file).put(Map.of("count", "3", "word", "a=b"));
+        StoredValues again = StoredValues.open(file);
         assertThat(again.number("count", 0)).isEqualTo(3);
         assertThat(again.text("word", "")).isEqualTo("a=b");
         assertThat(again.number("word", 9)).isEqualTo(9);

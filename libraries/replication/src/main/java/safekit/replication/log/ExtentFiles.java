@@ -30,7 +30,7 @@ import safekit.linux.file.SpaceReserve;
  */
 public final class ExtentFiles {
     /** A log with more records than this says "everything" instead. */
-    public static final int FACTS_MAX = 200_000;
+    public static final int MAX_RECORDS = 200_000;
 
     /** Bytes by which a log grows. */
     private static final int GROWTH_BYTES = 64 << 10;
@@ -43,7 +43,7 @@ public final class ExtentFiles {
     /** The most bytes needed to append the record that says "everything may differ". */
     private static final int RESERVED_BYTES = 64;
 
-    private static final int BATCH = (ExtentLog.BATCH_MAX - 64) / ExtentLog.FACT_MAX;
+    private static final int BATCH = (ExtentLog.BATCH_MAX - 64) / ExtentLog.MAX_RECORD_BYTES;
 
     private final Path directory;
     private final int extentSize;
@@ -88,7 +88,7 @@ public final class ExtentFiles {
         }
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file(number)));
         try {
-            return ofSize(ExtentLog.read(bytes, FACTS_MAX), extentSize);
+            return ofSize(ExtentLog.read(bytes, MAX_RECORDS), extentSize);
         } catch (Refused refused) {
             return everything();
         }
@@ -99,7 +99,9 @@ public final class ExtentFiles {
         int batches = records.size() / BATCH + 1;
         ByteBuffer out =
                 ByteBuffer.allocate(
-                        ExtentLog.HEADER + batches * 64 + records.size() * ExtentLog.FACT_MAX);
+                        ExtentLog.HEADER
+                                + batches * 64
+                                + records.size() * ExtentLog.MAX_RECORD_BYTES);
         ExtentLog.header(out, new ExtentLog.Header(0, extentSize, 0));
         int sequence = 1;
         for (int from = 0; from < records.size(); from += BATCH) {
@@ -237,7 +239,7 @@ public final class ExtentFiles {
     }
 
     private ByteBuffer batch(List<LogRecord> records) {
-        ByteBuffer out = ByteBuffer.allocate(64 + records.size() * ExtentLog.FACT_MAX);
+        ByteBuffer out = ByteBuffer.allocate(64 + records.size() * ExtentLog.MAX_RECORD_BYTES);
         ExtentLog.batch(out, log, sequence, records);
         return out.flip();
     }

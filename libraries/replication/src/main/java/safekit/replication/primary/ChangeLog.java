@@ -61,7 +61,7 @@ public final class ChangeLog {
         this.fine = fine;
         this.extentSize = extentSize;
         this.failure = failure;
-        tracker = new ExtentTracker(extentSize, ExtentFiles.FACTS_MAX, 0);
+        tracker = new ExtentTracker(extentSize, ExtentFiles.MAX_RECORDS, 0);
     }
 
     /** An action on the files of the log, for {@link #runLocked}. */
@@ -179,7 +179,7 @@ public final class ChangeLog {
      * has the same number.
      */
     public void follow() throws IOException {
-        tracker = new ExtentTracker(extentSize, ExtentFiles.FACTS_MAX, 0);
+        tracker = new ExtentTracker(extentSize, ExtentFiles.MAX_RECORDS, 0);
         fine.end();
     }
 
@@ -199,7 +199,7 @@ public final class ChangeLog {
             fine.begin(own, log, olderRecords(own, log));
         }
         Extents content = files.exists(log) ? files.read(log) : new Extents();
-        var next = new ExtentTracker(extentSize, ExtentFiles.FACTS_MAX, log);
+        var next = new ExtentTracker(extentSize, ExtentFiles.MAX_RECORDS, log);
         next.logged(log, files.begin(log, content.records()));
         restore(next, log);
         tracker = next;
@@ -217,7 +217,7 @@ public final class ChangeLog {
         for (int other : tracker.logs()) {
             Extents content = tracker.union(List.of(other));
             records += content.size();
-            if (other != log && other != 0 && records <= ExtentFiles.FACTS_MAX) {
+            if (other != log && other != 0 && records <= ExtentFiles.MAX_RECORDS) {
                 next.restore(other, content);
             }
         }
@@ -241,7 +241,7 @@ public final class ChangeLog {
      */
     private static void add(Extents all, Extents more) {
         all.addAll(more);
-        if (all.size() > ExtentFiles.FACTS_MAX) {
+        if (all.size() > ExtentFiles.MAX_RECORDS) {
             all.addEverything();
         }
     }

@@ -3,10 +3,10 @@ package safekit.replication.primary;
 import java.util.concurrent.TimeUnit;
 import safekit.core.replication.LatencyHistogram;
 import safekit.core.replication.Outstanding;
-import safekit.replication.settings.Figures;
+import safekit.replication.settings.StreamStatistics;
 import safekit.replication.stream.Traffic;
 
-/** Turns counters into {@link Figures} of an interval. Used by one thread. */
+/** Turns counters into {@link StreamStatistics} of an interval. Used by one thread. */
 public final class TrafficMeter {
     private final Traffic traffic;
     private final Sender sender;
@@ -21,7 +21,7 @@ public final class TrafficMeter {
     }
 
     /** The figures since the last call. */
-    public Figures figures(long nanoTime) {
+    public StreamStatistics figures(long nanoTime) {
         long[] now = traffic.totals();
         long nanos = Math.max(1, nanoTime - beforeNanos);
         var rates = new long[now.length];
@@ -36,7 +36,7 @@ public final class TrafficMeter {
             LatencyHistogram took = sender.latencies();
             Outstanding outstanding = sender.inFlight().outstanding();
             var figures =
-                    new Figures(
+                    new StreamStatistics(
                             rates[0],
                             rates[1],
                             rates[2],

@@ -17,7 +17,7 @@ import safekit.replication.log.LoggedFiles;
 import safekit.replication.primary.ChangeLocks;
 import safekit.replication.primary.ResyncCounters;
 import safekit.replication.primary.Sender;
-import safekit.replication.settings.CopySettings;
+import safekit.replication.settings.ResyncSettings;
 import safekit.replication.stream.Encoding;
 import safekit.replication.tree.TreeAccess;
 
@@ -77,7 +77,7 @@ final class Copier implements AutoCloseable {
             Sender sender,
             TreeAccess tree,
             StepRunner steps,
-            CopySettings settings,
+            ResyncSettings settings,
             BandwidthLimit limit,
             long trustedUntil) {
         this.sender = sender;

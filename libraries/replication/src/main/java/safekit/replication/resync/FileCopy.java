@@ -15,7 +15,7 @@ import safekit.core.replication.Operation;
 import safekit.replication.primary.ChangeLocks;
 import safekit.replication.primary.ResyncCounters;
 import safekit.replication.primary.Sender;
-import safekit.replication.settings.CopySettings;
+import safekit.replication.settings.ResyncSettings;
 import safekit.replication.stream.BufferPool;
 import safekit.replication.stream.Encoding;
 import safekit.replication.tree.TreeAccess;
@@ -38,7 +38,7 @@ final class FileCopy {
     private final StepRunner steps;
     private final ReaderPool readers;
     private final PendingRequests requests;
-    private final CopySettings settings;
+    private final ResyncSettings settings;
     private final BandwidthLimit limit;
     private final BlockHash hash = new Xxh3();
     private final ResyncCounters count = new ResyncCounters();
@@ -55,7 +55,7 @@ final class FileCopy {
             StepRunner steps,
             ReaderPool readers,
             PendingRequests requests,
-            CopySettings settings,
+            ResyncSettings settings,
             BandwidthLimit limit) {
         this.sender = sender;
         this.tree = tree;

@@ -25,10 +25,10 @@ import safekit.replication.log.ExtentFiles;
 import safekit.replication.log.LoggedFiles;
 import safekit.replication.primary.ChangeLog;
 import safekit.replication.primary.Sender;
-import safekit.replication.settings.CopyProgress;
-import safekit.replication.settings.CopySettings;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
+import safekit.replication.settings.ResyncSettings;
+import safekit.replication.settings.ResyncStatistics;
 import safekit.replication.stream.Encoding;
 import safekit.replication.stream.Link;
 import safekit.replication.tree.FailureMessages;
@@ -172,7 +172,7 @@ public final class Resync {
     private Extents parse(byte[] bytes) {
         try {
             ByteBuffer file = ByteBuffer.wrap(bytes);
-            var contents = ExtentLog.read(file, ExtentFiles.FACTS_MAX);
+            var contents = ExtentLog.read(file, ExtentFiles.MAX_RECORDS);
             return ExtentFiles.ofSize(contents, sender.extentSize());
         } catch (Refused refused) {
             return ExtentFiles.everything();
@@ -201,7 +201,7 @@ public final class Resync {
             GenerationRecord own,
             long since,
             Link link) {
-        CopySettings how = settings.copy();
+        ResyncSettings how = settings.copy();
         var pace = new BandwidthLimit(how.bytesPerSecond(), System::nanoTime);
         var steps = new StepRunner(sender, sessionId, how.timeoutNanos());
         long trusted = copy == GenerationComparison.Copy.SINCE_DATE ? since : Long.MIN_VALUE;
@@ -321,7 +321,7 @@ public final class Resync {
     }
 
     /** How far the last resync is. */
-    public CopyProgress progress() {
+    public ResyncStatistics progress() {
         return progress.progress();
     }
 

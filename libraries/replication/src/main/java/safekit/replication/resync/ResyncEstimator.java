@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import safekit.core.replication.Extents;
 import safekit.linux.concurrent.Threads;
-import safekit.replication.settings.CopyEstimate;
 import safekit.replication.settings.FileLimit;
+import safekit.replication.settings.ResyncSize;
 import safekit.replication.tree.FailureMessages;
 import safekit.replication.tree.TreeAccess;
 
@@ -21,7 +21,7 @@ public final class ResyncEstimator {
      */
     private final AtomicLong current = new AtomicLong();
 
-    private volatile CopyEstimate count = CopyEstimate.UNKNOWN;
+    private volatile ResyncSize count = ResyncSize.UNKNOWN;
 
     public ResyncEstimator(TreeAccess tree, int extentSize) {
         this.tree = tree;
@@ -36,22 +36,22 @@ public final class ResyncEstimator {
     /** The same, and reports on the counting thread if there are too many files to replicate. */
     void begin(Extents changed, Consumer<IOException> tooMany) {
         long me = current.incrementAndGet();
-        count = CopyEstimate.UNKNOWN;
+        count = ResyncSize.UNKNOWN;
         Threads.start("replication counts", () -> run(me, changed, tooMany));
     }
 
     private void run(long me, Extents changed, Consumer<IOException> tooMany) {
-        CopyEstimate result;
+        ResyncSize result;
         try {
             var sum = new ChangedFiles(tree, extentSize, () -> current.get() == me).sum(changed);
-            result = new CopyEstimate(true, sum.everything(), sum.files(), sum.bytes(), "");
+            result = new ResyncSize(true, sum.everything(), sum.files(), sum.bytes(), "");
         } catch (IOException failed) {
-            result = new CopyEstimate(true, false, 0, 0, FailureMessages.reason(failed));
+            result = new ResyncSize(true, false, 0, 0, FailureMessages.reason(failed));
             if (failed instanceof FileLimit.Exceeded && current.get() == me) {
                 tooMany.accept(failed);
             }
         } catch (RuntimeException | Error bug) { // No data depends on an estimate.
-            result = new CopyEstimate(true, false, 0, 0, "" + bug);
+            result = new ResyncSize(true, false, 0, 0, "" + bug);
         }
         if (current.get() == me) {
             count = result;
@@ -63,7 +63,7 @@ public final class ResyncEstimator {
         current.incrementAndGet();
     }
 
-    public CopyEstimate count() {
+    public ResyncSize count() {
         return count;
     }
 }

@@ -8,8 +8,8 @@ import safekit.core.replication.LogRecord;
 import safekit.core.replication.ResyncPlan;
 import safekit.replication.primary.ResyncCounters;
 import safekit.replication.primary.Sender;
-import safekit.replication.settings.CopyEstimate;
-import safekit.replication.settings.CopyProgress;
+import safekit.replication.settings.ResyncSize;
+import safekit.replication.settings.ResyncStatistics;
 import safekit.replication.tree.TreeAccess;
 
 /**
@@ -23,7 +23,7 @@ final class ResyncMeter {
     private @Nullable Copier work;
 
     private long begun;
-    private CopyProgress last = CopyProgress.NONE;
+    private ResyncStatistics last = ResyncStatistics.NONE;
 
     ResyncMeter(Sender sender, TreeAccess tree) {
         this.sender = sender;
@@ -59,11 +59,11 @@ final class ResyncMeter {
 
     /** Called when the resync has ended, complete or not. */
     synchronized void end() {
-        CopyProgress now = progress();
+        ResyncStatistics now = progress();
         work = null;
         total.end();
         last =
-                new CopyProgress(
+                new ResyncStatistics(
                         false,
                         now.bytesDone(),
                         now.bytesDone(),
@@ -73,20 +73,20 @@ final class ResyncMeter {
     }
 
     /** How far the current resync is, or how far the last one came. */
-    synchronized CopyProgress progress() {
+    synchronized ResyncStatistics progress() {
         Copier copier = work;
         if (copier == null) {
             return last;
         }
         double seconds = (System.nanoTime() - begun) / 1e9;
-        CopyEstimate count = total.count();
+        ResyncSize count = total.count();
         boolean known = count.done() && count.problem().isEmpty();
-        var now = new CopyProgress[1];
+        var now = new ResyncStatistics[1];
         sender.locked(
                 () -> {
                     ResyncCounters done = copier.count();
                     now[0] =
-                            new CopyProgress(
+                            new ResyncStatistics(
                                     true,
                                     done.bytesDone(),
                                     known ? Math.max(count.bytes(), done.bytesDone()) : -1,

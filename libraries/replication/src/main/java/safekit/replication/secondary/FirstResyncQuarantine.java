@@ -16,7 +16,7 @@ import safekit.core.replication.FileId;
 import safekit.core.replication.Name;
 import safekit.core.replication.Path;
 import safekit.core.replication.quarantine.ManifestLine;
-import safekit.replication.quarantine.QuarantineOrder;
+import safekit.replication.quarantine.QuarantineRequest;
 import safekit.replication.quarantine.QuarantineWriter;
 import safekit.replication.tree.FailureMessages;
 import safekit.replication.tree.TreeAccess;
@@ -56,14 +56,14 @@ public final class FirstResyncQuarantine {
      *
      * @param orders makes the order for a fingerprint of the files, which serves as their data id
      */
-    public void save(LongFunction<QuarantineOrder> orders) throws IOException {
+    public void save(LongFunction<QuarantineRequest> orders) throws IOException {
         for (int directory = 0; directory < tree.directories(); directory++) {
             list(new Path(FileId.root(directory), List.of()));
         }
         if (entries.stream().noneMatch(each -> each.node.regular() || each.node.symlink())) {
             return;
         }
-        QuarantineOrder order = orders.apply(fingerprint());
+        QuarantineRequest order = orders.apply(fingerprint());
         if (order.all().complete(order.heading().own())) {
             return;
         }
@@ -122,7 +122,7 @@ public final class FirstResyncQuarantine {
         return hash;
     }
 
-    private void copy(QuarantineWriter writer, QuarantineOrder order) throws IOException {
+    private void copy(QuarantineWriter writer, QuarantineRequest order) throws IOException {
         long bytes = entries.stream().mapToLong(each -> each.node.size()).sum();
         if (!writer.hasRoomFor(bytes)) {
             throw new IOException(

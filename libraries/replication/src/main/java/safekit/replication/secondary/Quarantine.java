@@ -22,7 +22,7 @@ import safekit.core.replication.Operation;
 import safekit.core.replication.Path;
 import safekit.core.replication.quarantine.Manifest;
 import safekit.core.replication.quarantine.ManifestLine;
-import safekit.replication.quarantine.QuarantineOrder;
+import safekit.replication.quarantine.QuarantineRequest;
 import safekit.replication.quarantine.QuarantineWriter;
 import safekit.replication.tree.FailureMessages;
 import safekit.replication.tree.TreeAccess;
@@ -37,7 +37,7 @@ public final class Quarantine implements OverwriteListener {
     /** Files up to this size are saved whole, which delays the applier thread only briefly. */
     private static final long MAX_WHOLE_FILE_BYTES = 64L << 20;
 
-    private final QuarantineOrder order;
+    private final QuarantineRequest order;
     private final TreeAccess tree;
     private final Extents own;
     private final int extentSize;
@@ -67,14 +67,14 @@ public final class Quarantine implements OverwriteListener {
      * @param own what this node's logs list, in its own ids
      */
     public static OverwriteListener of(
-            QuarantineOrder order, TreeAccess tree, Extents own, int extentSize)
+            QuarantineRequest order, TreeAccess tree, Extents own, int extentSize)
             throws IOException {
         return order.all().complete(order.heading().own())
                 ? NONE
                 : new Quarantine(order, tree, own, extentSize);
     }
 
-    private Quarantine(QuarantineOrder order, TreeAccess tree, Extents own, int extentSize)
+    private Quarantine(QuarantineRequest order, TreeAccess tree, Extents own, int extentSize)
             throws IOException {
         this.order = order;
         this.tree = tree;

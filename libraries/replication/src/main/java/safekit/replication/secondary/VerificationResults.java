@@ -2,8 +2,8 @@ package safekit.replication.secondary;
 
 import java.util.ArrayList;
 import java.util.List;
-import safekit.replication.settings.CopyEstimate;
-import safekit.replication.settings.CopyProgress;
+import safekit.replication.settings.ResyncSize;
+import safekit.replication.settings.ResyncStatistics;
 import safekit.replication.settings.Verification;
 import safekit.replication.settings.Verification.Difference;
 import safekit.replication.settings.Verification.Phase;
@@ -50,9 +50,9 @@ public final class VerificationResults {
     }
 
     /** How far the verification has come, given the size of all the data. */
-    public synchronized CopyProgress progress(CopyEstimate total) {
+    public synchronized ResyncStatistics progress(ResyncSize total) {
         boolean known = total.done() && total.problem().isEmpty();
-        return new CopyProgress(
+        return new ResyncStatistics(
                 phase == Phase.RUNNING,
                 bytes,
                 known ? total.bytes() : -1,

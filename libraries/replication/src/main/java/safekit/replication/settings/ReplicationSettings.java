@@ -55,7 +55,7 @@ public record ReplicationSettings(
     }
 
     /** How a resync that begins now copies. */
-    public CopySettings copy() {
+    public ResyncSettings copy() {
         return tuning.copy();
     }
 }

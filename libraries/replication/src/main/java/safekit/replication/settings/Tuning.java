@@ -6,7 +6,7 @@ import safekit.core.replication.CommitWindow;
 public final class Tuning {
     private volatile boolean acknowledgeOnReceipt;
     private volatile CommitWindow commit;
-    private volatile CopySettings copy;
+    private volatile ResyncSettings copy;
 
     /**
      * Takes the values of the configuration.
@@ -16,7 +16,7 @@ public final class Tuning {
      * @param commit how far the application may run ahead of the secondary
      * @param copy how the next resync copies
      */
-    public Tuning(boolean acknowledgeOnReceipt, CommitWindow commit, CopySettings copy) {
+    public Tuning(boolean acknowledgeOnReceipt, CommitWindow commit, ResyncSettings copy) {
         this.commit = commit;
         this.acknowledgeOnReceipt = acknowledgeOnReceipt;
         this.copy = copy;
@@ -39,7 +39,7 @@ public final class Tuning {
     }
 
     /** How the next resync copies. */
-    public CopySettings copy() {
+    public ResyncSettings copy() {
         return copy;
     }
 }

@@ -10,9 +10,9 @@ import safekit.replication.primary.Sender;
 import safekit.replication.resync.Cancelled;
 import safekit.replication.resync.StepRunner;
 import safekit.replication.secondary.VerificationResults;
-import safekit.replication.settings.CopySettings;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
+import safekit.replication.settings.ResyncSettings;
 import safekit.replication.stream.Encoding;
 import safekit.replication.stream.Link;
 import safekit.replication.tree.FailureMessages;
@@ -73,7 +73,7 @@ public final class Verifications {
                 sender.put(new Signal.Verified(number, 0, 0, "the primary cannot compare now"));
                 return;
             }
-            CopySettings how = settings.copy();
+            ResyncSettings how = settings.copy();
             var steps = new StepRunner(sender, session, how.timeoutNanos());
             var verifier = new Verifier(sender, tree, steps, how);
             running = verifier;

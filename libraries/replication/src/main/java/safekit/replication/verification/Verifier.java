@@ -17,7 +17,7 @@ import safekit.replication.resync.Cancelled;
 import safekit.replication.resync.DirectoryListing;
 import safekit.replication.resync.PendingRequests;
 import safekit.replication.resync.StepRunner;
-import safekit.replication.settings.CopySettings;
+import safekit.replication.settings.ResyncSettings;
 import safekit.replication.tree.TreeAccess;
 
 /**
@@ -43,7 +43,7 @@ final class Verifier {
     private long files;
     private long bytes;
 
-    Verifier(Sender sender, TreeAccess tree, StepRunner steps, CopySettings settings) {
+    Verifier(Sender sender, TreeAccess tree, StepRunner steps, ResyncSettings settings) {
         this.sender = sender;
         this.tree = tree;
         this.steps = steps;

@@ -16,7 +16,7 @@ import safekit.replication.log.FineMaps;
 /** What the logs of a node say together. */
 class ChangeLogTest {
     private static final int EXTENT = 4 << 20;
-    private static final int MANY = ExtentFiles.FACTS_MAX * 2 / 3;
+    private static final int MANY = ExtentFiles.MAX_RECORDS * 2 / 3;
 
     @TempDir Path directory;
 

@@ -3,18 +3,18 @@ package safekit.replication.secondary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import safekit.replication.settings.CopyEstimate;
-import safekit.replication.settings.CopyProgress;
+import safekit.replication.settings.ResyncSize;
+import safekit.replication.settings.ResyncStatistics;
 
 class VerificationProgressTest {
-    private static final CopyEstimate TOTAL = new CopyEstimate(true, true, 4, 4 << 20, "");
+    private static final ResyncSize TOTAL = new ResyncSize(true, true, 4, 4 << 20, "");
 
     @Test
     void each_verification_counts_from_zero() {
         var found = new VerificationResults();
         long first = found.begin();
         found.compared(1, 1 << 20);
-        assertThat(found.progress(CopyEstimate.UNKNOWN).percent()).isEqualTo(-1);
+        assertThat(found.progress(ResyncSize.UNKNOWN).percent()).isEqualTo(-1);
         assertThat(found.progress(TOTAL).percent()).isEqualTo(25);
         found.done(first, 4, 4 << 20, "");
         assertThat(found.view(0).files()).isEqualTo(4);
@@ -24,8 +24,9 @@ class VerificationProgressTest {
 
     @Test
     void the_time_left_follows_from_the_speed_so_far() {
-        assertThat(new CopyProgress(true, 1 << 20, 4 << 20, 1, 4, 10).secondsLeft()).isEqualTo(30);
-        assertThat(new CopyProgress(true, 0, 4 << 20, 0, 4, 10).secondsLeft()).isEqualTo(-1);
-        assertThat(new CopyProgress(true, 1 << 20, -1, 1, -1, 10).secondsLeft()).isEqualTo(-1);
+        assertThat(new ResyncStatistics(true, 1 << 20, 4 << 20, 1, 4, 10).secondsLeft())
+                .isEqualTo(30);
+        assertThat(new ResyncStatistics(true, 0, 4 << 20, 0, 4, 10).secondsLeft()).isEqualTo(-1);
+        assertThat(new ResyncStatistics(true, 1 << 20, -1, 1, -1, 10).secondsLeft()).isEqualTo(-1);
     }
 }

@@ -10,7 +10,7 @@ import safekit.core.base.Substate;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.failover.LoopCounter;
 import safekit.core.ha.failover.RuleAction;
-import safekit.core.ha.failover.RuleBook;
+import safekit.core.ha.failover.RuleEvaluator;
 import safekit.core.ha.failover.Verdict;
 import safekit.core.ha.maxloop.LoopGate;
 import safekit.core.ha.mirror.Command;
@@ -20,7 +20,7 @@ import safekit.core.ha.mirror.ModuleCommand;
  * What the executors of all state machines share: passes commands to the state machine and its
  * replies back, and counts automatic commands for {@code maxloop}. Confined to the event loop.
  */
-abstract class EffectExecutor implements RuleBook.Wanted {
+abstract class EffectExecutor implements RuleEvaluator.Wanted {
     final ModuleParts parts;
     private final Runnable reboot;
     private final Map<Long, Consumer<String>> replies = new TreeMap<>();

@@ -12,7 +12,7 @@ import safekit.core.base.Substate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleRules;
 import safekit.core.config.module.address.VirtualIp;
-import safekit.core.ha.failover.RuleBook;
+import safekit.core.ha.failover.RuleEvaluator;
 import safekit.core.ha.light.Light;
 import safekit.core.ha.light.Work;
 import safekit.core.ha.mirror.ModuleCommand;
@@ -23,7 +23,7 @@ import safekit.node.farm.FarmTraffic;
 /** Runs a farm's or light module's state machine and its effects. Confined to the event loop. */
 final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Machine<Light.Event> {
     private final ModuleLoop<Light.Event> loop;
-    private final RuleBook rules;
+    private final RuleEvaluator rules;
     private final @Nullable FarmTraffic traffic;
     private Light state;
 
@@ -42,7 +42,7 @@ final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Mac
         VirtualIp vip = config.vip();
         boolean scripted = vip != null && vip.scriptControl();
         state = new Light(new Light.Settings(vip != null, traffic != null && !scripted));
-        rules = new RuleBook(ModuleRules.of(config), this);
+        rules = new RuleEvaluator(ModuleRules.of(config), this);
     }
 
     /** Takes the failover rules of another configuration. */

@@ -10,7 +10,7 @@ import safekit.core.ha.failover.LoopLimit;
 import safekit.core.ha.maxloop.LoopGate;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.node.module.report.ResourceBoard;
-import safekit.node.store.KeptLoopCounter;
+import safekit.node.store.LoopCounterFile;
 
 /**
  * Counts automatic restarts of a module on this node and knows when there are too many
@@ -20,13 +20,13 @@ import safekit.node.store.KeptLoopCounter;
 final class MaxLoop {
     private static final String BY = "heart";
 
-    private final KeptLoopCounter file;
+    private final LoopCounterFile file;
     private final ResourceBoard board;
     private LoopLimit limit;
     private LoopCounter counter;
     private String storeError = "";
 
-    MaxLoop(KeptLoopCounter file, Service service, ResourceBoard board) {
+    MaxLoop(LoopCounterFile file, Service service, ResourceBoard board) {
         this.file = file;
         this.board = board;
         limit = service.loopLimit();

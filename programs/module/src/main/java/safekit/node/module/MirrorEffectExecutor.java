@@ -21,7 +21,7 @@ import safekit.core.diagnostics.status.ProtectionState;
 import safekit.core.diagnostics.status.ProtectionWatch;
 import safekit.core.diagnostics.status.StaleState;
 import safekit.core.ha.failover.DefaultRules;
-import safekit.core.ha.failover.RuleBook;
+import safekit.core.ha.failover.RuleEvaluator;
 import safekit.core.ha.failover.RuleSet;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.generation.SyncPolicy;
@@ -55,7 +55,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
     private final Addresses addresses;
     private final SyncWatch sync;
     private final ModuleLoop<Event> loop;
-    private final RuleBook rules;
+    private final RuleEvaluator rules;
     private final PeerResources peer;
     private final PeerHardware hardware;
     private final ReplicationFigures figures;
@@ -92,7 +92,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         witnesses = Witnesses.of(setup.config().checkers(), timeout);
         protection = ConfiguredProtection.of(setup.config());
         RuleSet all = ModuleRules.of(setup.config());
-        rules = new RuleBook(all, this);
+        rules = new RuleEvaluator(all, this);
         Consumer<Map<String, String>> sender =
                 told -> Objects.requireNonNull(heartbeats).tell(state.incarnation(), told);
         peer = new PeerResources(all, sender);

@@ -34,7 +34,7 @@ import safekit.node.problem.ProblemBoard;
 import safekit.node.script.OrphanedScript;
 import safekit.node.script.Scripts;
 import safekit.node.setup.ModuleKey;
-import safekit.node.store.KeptLoopCounter;
+import safekit.node.store.LoopCounterFile;
 import safekit.node.store.MaintenanceFiles;
 import safekit.node.store.ResourceStore;
 import safekit.node.store.UserSetting;
@@ -91,7 +91,7 @@ final class ModuleParts {
         for (Checker each : config.checkers()) {
             board.set(each.resource(), Resources.INIT, each.tag() + "check");
         }
-        maxLoop = new MaxLoop(KeptLoopCounter.open(home), config.service(), board);
+        maxLoop = new MaxLoop(LoopCounterFile.open(home), config.service(), board);
         String application = config.mode() == Mode.MIRROR ? "prim" : "both";
         checkers =
                 new Checkers(

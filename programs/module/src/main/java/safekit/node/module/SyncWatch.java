@@ -17,7 +17,7 @@ import safekit.core.ha.mirror.MirrorState;
 import safekit.core.ha.mirror.Phase;
 import safekit.node.module.report.Journal;
 import safekit.node.module.report.ResourceBoard;
-import safekit.node.store.KeptValues;
+import safekit.node.store.StoredValues;
 
 /**
  * Keeps the times that {@code syncdelta} and {@code syncat} of a mirror depend on. For {@code
@@ -38,7 +38,7 @@ final class SyncWatch {
 
     private final long deltaMillis;
     private final @Nullable CronSchedule schedule;
-    private final KeptValues kept;
+    private final StoredValues kept;
     private final ResourceBoard board;
     private final Journal journal;
     private long lastSync;
@@ -47,7 +47,7 @@ final class SyncWatch {
     private boolean wasSynced;
 
     SyncWatch(@Nullable Rfs rfs, ModuleParts parts) throws IOException {
-        kept = KeptValues.open(parts.home().userVar().resolve("synctime"));
+        kept = StoredValues.open(parts.home().userVar().resolve("synctime"));
         board = parts.board();
         journal = parts.journal();
         boolean active = rfs != null && rfs.resync().syncDeltaActive();

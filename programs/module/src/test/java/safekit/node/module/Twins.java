@@ -17,9 +17,9 @@ import safekit.node.module.replication.DataQuestion;
 import safekit.node.module.replication.Replication;
 import safekit.node.setup.ModuleSetup;
 import safekit.replication.DiskProbe;
-import safekit.replication.settings.CopyProgress;
-import safekit.replication.settings.Figures;
 import safekit.replication.settings.FrozenFiles;
+import safekit.replication.settings.ResyncStatistics;
+import safekit.replication.settings.StreamStatistics;
 
 /** One of two replications without data that are connected inside one JVM. */
 final class Twins implements Replication {
@@ -108,13 +108,13 @@ final class Twins implements Replication {
     }
 
     @Override
-    public Optional<Figures> figures() {
+    public Optional<StreamStatistics> figures() {
         return Optional.empty();
     }
 
     @Override
-    public CopyProgress progress() {
-        return CopyProgress.NONE;
+    public ResyncStatistics progress() {
+        return ResyncStatistics.NONE;
     }
 
     @Override

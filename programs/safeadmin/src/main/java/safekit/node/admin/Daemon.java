@@ -450,7 +450,7 @@ final class Daemon implements ModuleSight, AutoCloseable {
         if (supervisor.runs(module) && states.of(module).state() == ModuleState.WAIT) {
             Request again =
                     ModuleCommandCodec.request(ModuleCommand.by("safeadmin", Command.stopstart));
-            int _ = supervisor.questions().askPatiently(module, again, _ -> {});
+            int _ = supervisor.questions().askWhenListening(module, again, _ -> {});
         }
     }
 

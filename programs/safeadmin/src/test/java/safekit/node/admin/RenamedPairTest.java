@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.node.cluster.ClusterFiles;
-import safekit.node.setup.KeptPair;
+import safekit.node.setup.PairFile;
 
 /** In a cluster of three nodes, the stored pair of a mirror follows the names of its nodes. */
 class RenamedPairTest {
@@ -43,8 +43,8 @@ class RenamedPairTest {
         TestNode.ok(node.run("cluster config", "file=c.xml"));
     }
 
-    private KeptPair pair() throws IOException {
-        return KeptPair.read(node.home.module("mirror"));
+    private PairFile pair() throws IOException {
+        return PairFile.read(node.home.module("mirror"));
     }
 
     @Test
@@ -59,7 +59,7 @@ class RenamedPairTest {
                         throw new UncheckedIOException(e);
                     }
                 });
-        assertThat(pair()).isEqualTo(new KeptPair(List.of("alpha", "beta"), ""));
+        assertThat(pair()).isEqualTo(new PairFile(List.of("alpha", "beta"), ""));
     }
 
     @Test
@@ -70,6 +70,6 @@ class RenamedPairTest {
                         .replace(
                                 "\"node1\" addr=\"127.0.0.1\"",
                                 "\"alpha\" addr=\"127.0.0.9\" laddr=\"127.0.0.1\""));
-        assertThat(pair()).isEqualTo(new KeptPair(List.of("alpha", "node2"), ""));
+        assertThat(pair()).isEqualTo(new PairFile(List.of("alpha", "node2"), ""));
     }
 }

@@ -110,7 +110,7 @@ public final class StreamTarget {
             file.putInt(at + BATCH_CHECKSUM_AT, checksum(file.slice(at, BATCH_CHECKSUM_AT), facts));
             at += length;
         }
-        Extents extents = ExtentLog.read(file, ExtentFiles.FACTS_MAX).extents();
+        Extents extents = ExtentLog.read(file, ExtentFiles.MAX_RECORDS).extents();
         extents.nodes().keySet().forEach(extents::path);
         return true;
     }

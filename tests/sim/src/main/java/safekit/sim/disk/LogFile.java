@@ -11,7 +11,7 @@ import safekit.sim.chance.Draw;
 /** An extent log on a simulated disk, in the product's own format. */
 public final class LogFile {
     /** So few facts fit into a log that logs overflow often. */
-    public static final int FACTS_MAX = 12;
+    public static final int MAX_RECORDS = 12;
 
     private static final int BYTES = 2 << 10;
 
@@ -72,7 +72,7 @@ public final class LogFile {
      */
     public Extents read(boolean tornCounts) {
         try {
-            var contents = ExtentLog.read(bytes.duplicate().clear(), FACTS_MAX);
+            var contents = ExtentLog.read(bytes.duplicate().clear(), MAX_RECORDS);
             boolean torn = contents.ending() == ExtentLog.Ending.TORN;
             return torn && !tornCounts ? new Extents() : contents.extents();
         } catch (Refused refused) {

@@ -50,7 +50,7 @@ public final class Logbook {
     }
 
     private static ExtentTracker fresh(int log) {
-        return new ExtentTracker(Layout.EXTENT, LogFile.FACTS_MAX, log);
+        return new ExtentTracker(Layout.EXTENT, LogFile.MAX_RECORDS, log);
     }
 
     /** The process ends. If the power goes too, the batch that is being written may be torn. */

@@ -41,7 +41,7 @@ public record Difference(
     }
 
     /** Whether the nodes do not hear or refuse each other's messages. */
-    public boolean isDeafening() {
+    public boolean preventsCommunication() {
         return kind == Kind.ID || kind == Kind.MODE || kind == Kind.KEY;
     }
 

@@ -82,7 +82,7 @@ public final class Differences {
         var apart = new TreeMap<String, String>();
         for (MemberTable other : others) {
             of(module, List.of(own, other), modules).stream()
-                    .filter(Difference::isDeafening)
+                    .filter(Difference::preventsCommunication)
                     .findFirst()
                     .ifPresent(found -> apart.put(other.confinfo().node(), found.text()));
         }

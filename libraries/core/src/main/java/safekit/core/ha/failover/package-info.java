@@ -19,7 +19,7 @@
  *   <li>{@link safekit.core.ha.failover.FailoverMachine}: which rule acts, and when; it gets a
  *       {@link safekit.core.ha.failover.Situation} and returns a {@link
  *       safekit.core.ha.failover.Verdict}
- *   <li>{@link safekit.core.ha.failover.RuleBook}: drives the machine while a module runs, and
+ *   <li>{@link safekit.core.ha.failover.RuleEvaluator}: drives the machine while a module runs, and
  *       tells the state machine what the rules want
  *   <li>{@link safekit.core.ha.failover.LoopCounter}, {@link safekit.core.ha.failover.LoopLimit}:
  *       maxloop

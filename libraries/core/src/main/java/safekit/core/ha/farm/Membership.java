@@ -72,11 +72,11 @@ public final class Membership {
     private long lastTickAt;
     private long running;
     private long nextPulseAt;
-    private final NodeNews known;
+    private final GossipState known;
     private boolean mustAnnounce;
 
     /**
-     * For each node, the latest {@link NodeNews#life} received over a link that works in both
+     * For each node, the latest {@link GossipState#life} received over a link that works in both
      * directions.
      */
     private final long[] contact;
@@ -106,7 +106,7 @@ public final class Membership {
         Check.that(life > 0, "a life begins above 0");
         this.settings = settings;
         lastTickAt = now;
-        known = new NodeNews(settings.nodes());
+        known = new GossipState(settings.nodes());
         known.set(settings.self(), life, 0, false);
         contact = new long[settings.nodes()];
         contactAt = new long[settings.nodes()];
@@ -136,8 +136,8 @@ public final class Membership {
     }
 
     /**
-     * Whether a node is alive and this {@link NodeNews#life} is recent. Otherwise the message may
-     * be a replay.
+     * Whether a node is alive and this {@link GossipState#life} is recent. Otherwise the message
+     * may be a replay.
      */
     public boolean recent(int node, long life) {
         return alive(node) && life >= contact[node] - allowedMisses(node);
@@ -153,7 +153,7 @@ public final class Membership {
     public long alive() {
         long alive = 0;
         for (int node = 0; node < settings.nodes(); node++) {
-            alive = NodeNews.with(alive, node, alive(node));
+            alive = GossipState.with(alive, node, alive(node));
         }
         return alive;
     }
@@ -187,7 +187,7 @@ public final class Membership {
     }
 
     private boolean open() {
-        return NodeNews.has(known.open(), settings.self());
+        return GossipState.has(known.open(), settings.self());
     }
 
     /** Makes the next pulse go out at once, because others wait for the news in it. */
@@ -259,7 +259,7 @@ public final class Membership {
     private long highestNewerView(long alive) {
         long highest = 0;
         for (int node = 0; node < settings.nodes(); node++) {
-            if (NodeNews.has(alive, node)) {
+            if (GossipState.has(alive, node)) {
                 highest = Math.max(highest, known.installed(node));
             }
         }
@@ -286,14 +286,14 @@ public final class Membership {
         long patience = 2L * settings.leaderLost() * settings.pulseNanos();
         long stuck = 0;
         for (int node = 0; node < settings.nodes(); node++) {
-            stuck = NodeNews.with(stuck, node, running - currentAt[node] > patience);
+            stuck = GossipState.with(stuck, node, running - currentAt[node] > patience);
         }
         return stuck;
     }
 
     private boolean allInstalled(long able) {
         for (int node = 0; node < settings.nodes(); node++) {
-            if (NodeNews.has(able, node) && known.installed(node) < view.number()) {
+            if (GossipState.has(able, node) && known.installed(node) < view.number()) {
                 return false;
             }
         }
@@ -311,7 +311,7 @@ public final class Membership {
 
     private void receive(Pulse pulse, List<Effect> effects) {
         int self = settings.self();
-        NodeNews theirs = pulse.known();
+        GossipState theirs = pulse.known();
         if (pulse.from() == self || theirs.nodes() != settings.nodes()) {
             return;
         }
@@ -327,7 +327,7 @@ public final class Membership {
             // Anything that is not newer than the last contact was learnt together with it.
             if (theirs.life(node) > contact[node] && node != self) {
                 known.learn(node, theirs);
-                if (mutual && NodeNews.has(theirs.alive(), node)) {
+                if (mutual && GossipState.has(theirs.alive(), node)) {
                     contact[node] = theirs.life(node);
                     contactAt[node] = running;
                 }

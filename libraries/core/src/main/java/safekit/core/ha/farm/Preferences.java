@@ -34,7 +34,7 @@ public final class Preferences {
         this.power = power.clone();
         long some = 0;
         for (int node = 0; node < power.length; node++) {
-            some = NodeNews.with(some, node, power[node] > 0);
+            some = GossipState.with(some, node, power[node] > 0);
         }
         candidates = some;
     }
@@ -59,7 +59,7 @@ public final class Preferences {
                 places.add(nextPlace());
             }
             int node = places.get(place)[bucket];
-            if (NodeNews.has(members, node)) {
+            if (GossipState.has(members, node)) {
                 return node;
             }
             place++;
@@ -85,7 +85,7 @@ public final class Preferences {
         int[] lacking = Shares.of(Buckets.COUNT, power, candidates & ~missing);
         for (int bucket = 0; bucket < Buckets.COUNT; bucket++) {
             for (int[] place : places) {
-                if (!NodeNews.has(missing, place[bucket])) {
+                if (!GossipState.has(missing, place[bucket])) {
                     lacking[place[bucket]]--;
                     break;
                 }
@@ -114,7 +114,7 @@ public final class Preferences {
     private int mostLacking(long missing, int[] lacking) {
         int most = Long.numberOfTrailingZeros(candidates & ~missing);
         for (int node = most + 1; node < lacking.length; node++) {
-            boolean there = NodeNews.has(candidates & ~missing, node);
+            boolean there = GossipState.has(candidates & ~missing, node);
             most = there && lacking[node] > lacking[most] ? node : most;
         }
         return most;

@@ -8,4 +8,4 @@ package safekit.core.ha.farm;
  * @param known what the sender knows; it does not change any more
  * @param view the view that the sender uses
  */
-public record Pulse(int from, NodeNews known, View view) {}
+public record Pulse(int from, GossipState known, View view) {}

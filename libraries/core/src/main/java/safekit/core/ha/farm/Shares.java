@@ -35,7 +35,7 @@ final class Shares {
         var weights = new long[power.length];
         long strongest = 0;
         for (int node = 0; node < power.length; node++) {
-            weights[node] = NodeNews.has(members, node) ? power[node] : 0;
+            weights[node] = GossipState.has(members, node) ? power[node] : 0;
             strongest = Math.max(strongest, weights[node]);
         }
         int spare = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(strongest) - PRECISION);

@@ -136,7 +136,7 @@ public record GenerationRecord(
         offered.forEach(builder::addToHistory);
         builder.addToHistory(base);
         builder.addToHistory(id);
-        return PolicyMoments.full(builder.build());
+        return PolicyTransitions.full(builder.build());
     }
 
     /** The id of the data in the directories, also after it was given up. */
@@ -277,7 +277,7 @@ public record GenerationRecord(
      */
     public GenerationRecord receiving() {
         boolean dated = policy.kind() == SyncPolicy.Kind.DATE;
-        GenerationRecord t = dated && !consistent ? PolicyMoments.full(this) : this;
+        GenerationRecord t = dated && !consistent ? PolicyTransitions.full(this) : this;
         return t.toBuilder().consistent(false).build();
     }
 

@@ -7,8 +7,8 @@
  *       and each event that changes it as a method
  *   <li>{@link safekit.core.ha.generation.GenerationComparison}: compares two nodes: whose data
  *       wins, and what is copied
- *   <li>{@link safekit.core.ha.generation.Overwriting}: what the receiver of a resync must save of
- *       its own data first
+ *   <li>{@link safekit.core.ha.generation.OverwritePlan}: what the receiver of a resync must save
+ *       of its own data first
  *   <li>{@link safekit.core.ha.generation.SyncPolicy}: what an administrator has requested for the
  *       next resync
  *   <li>{@link safekit.core.ha.generation.GenerationCodec}, {@link

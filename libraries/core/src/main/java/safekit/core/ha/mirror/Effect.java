@@ -3,7 +3,7 @@ package safekit.core.ha.mirror;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.ha.generation.GenerationRecord;
-import safekit.core.ha.generation.Overwriting;
+import safekit.core.ha.generation.OverwritePlan;
 import safekit.core.ha.protection.LockRequest;
 
 /**
@@ -66,7 +66,7 @@ public sealed interface Effect {
      *
      * @param overwriting what it saves of its own data first
      */
-    record Receive(long session, Overwriting overwriting) implements Effect {}
+    record Receive(long session, OverwritePlan overwriting) implements Effect {}
 
     /**
      * After a swap this node sends the changes of the session. While the stream is down they wait.

@@ -6,7 +6,7 @@ import safekit.core.base.DisplayState;
 import safekit.core.base.Substate;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.generation.GenerationRecord;
-import safekit.core.ha.generation.PolicyMoments;
+import safekit.core.ha.generation.PolicyTransitions;
 import safekit.core.ha.generation.SyncPolicy;
 import safekit.core.ha.mirror.SyncBarrier.Purpose;
 
@@ -81,12 +81,12 @@ final class ResyncPolicy extends Component {
             emit(new Effect.Reply(request.reply(), refusal));
         } else if (request.kind() == SyncPolicy.Kind.FULL) {
             because("an administrator wants a full synchronization");
-            persist(PolicyMoments.full(generation()));
+            persist(PolicyTransitions.full(generation()));
             emit(new Effect.Reply(request.reply(), ""));
         } else {
             int log = generation().logs().next();
             because("a backup begins: " + request.uid());
-            persist(PolicyMoments.backsUp(generation(), request.uid(), request.checked(), log));
+            persist(PolicyTransitions.backsUp(generation(), request.uid(), request.checked(), log));
             emit(new Effect.Track(log));
             emit(new Effect.ForgetLogs(generation()));
             pendingReply = request.reply();
@@ -112,7 +112,7 @@ final class ResyncPolicy extends Component {
 
     /** All earlier changes are on the disk, so the backup may begin. */
     void onBackupPointSynced() {
-        persist(PolicyMoments.backupMayBegin(generation()));
+        persist(PolicyTransitions.backupMayBegin(generation()));
         reply("");
     }
 

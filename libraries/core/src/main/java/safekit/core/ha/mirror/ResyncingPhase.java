@@ -6,7 +6,7 @@ import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.generation.Boot;
 import safekit.core.ha.generation.GenerationRecord;
-import safekit.core.ha.generation.Overwriting;
+import safekit.core.ha.generation.OverwritePlan;
 import safekit.core.ha.generation.PairRole;
 import safekit.core.ha.generation.SafetyRule;
 import safekit.core.ha.mirror.SyncBarrier.Purpose;
@@ -41,7 +41,7 @@ final class ResyncingPhase extends PhaseState {
         because("reintegration begins");
         persist(generation().receiving());
         node.messenger.send(new Control.Begun(begin.session(), generation()));
-        Overwriting overwriting = Overwriting.of(begin.sender().generation(), generation());
+        OverwritePlan overwriting = OverwritePlan.of(begin.sender().generation(), generation());
         boolean saves = obeys(SafetyRule.OWN_CHANGES_ARE_SAVED);
         emit(
                 new Effect.Receive(

@@ -6,7 +6,7 @@ import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.generation.PairRole;
-import safekit.core.ha.generation.PolicyMoments;
+import safekit.core.ha.generation.PolicyTransitions;
 
 /**
  * One run of the module, from a start to the end of the next stop, and the ways to end it. A node
@@ -120,7 +120,7 @@ final class Run extends Component {
     /** What a primary stores when it hands its role over. */
     GenerationRecord afterHandover() {
         GenerationRecord stale = generation().stale();
-        return withoutResync ? PolicyMoments.held(stale) : stale;
+        return withoutResync ? PolicyTransitions.held(stale) : stale;
     }
 
     // ---- an active node that must not continue

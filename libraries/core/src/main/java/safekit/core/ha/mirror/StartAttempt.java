@@ -2,8 +2,8 @@ package safekit.core.ha.mirror;
 
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.ha.generation.GenerationComparison.Source;
-import safekit.core.ha.generation.Overwriting;
-import safekit.core.ha.generation.PolicyMoments;
+import safekit.core.ha.generation.OverwritePlan;
+import safekit.core.ha.generation.PolicyTransitions;
 
 /** What a node remembers from the beginning of a run until it has a role. */
 final class StartAttempt extends Component {
@@ -77,7 +77,7 @@ final class StartAttempt extends Component {
     void continueWith(ModuleCommand second) {
         request = second;
         if (second.fullsync()) {
-            persist(PolicyMoments.full(generation()));
+            persist(PolicyTransitions.full(generation()));
         }
     }
 
@@ -90,7 +90,7 @@ final class StartAttempt extends Component {
     boolean prepareResync() {
         boolean saves =
                 settings().replicated()
-                        && Overwriting.isFirstResync(generation())
+                        && OverwritePlan.isFirstResync(generation())
                         && !request.discard();
         boolean needed = settings().hooks() || saves;
         if (needed && preparation == Preparation.NOT_BEGUN) {

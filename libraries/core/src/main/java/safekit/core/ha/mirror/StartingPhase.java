@@ -1,7 +1,7 @@
 package safekit.core.ha.mirror;
 
 import safekit.core.base.ModuleState;
-import safekit.core.ha.generation.PolicyMoments;
+import safekit.core.ha.generation.PolicyTransitions;
 import safekit.core.ha.script.Action;
 
 /** Runs the first scripts and checks the replicated directories, before any decision. */
@@ -22,7 +22,7 @@ final class StartingPhase extends StartupPhase {
         }
         because("start");
         if (attempt().request().fullsync()) {
-            persist(PolicyMoments.full(generation()));
+            persist(PolicyTransitions.full(generation()));
         } else if (attempt().is(Command.primforce)) {
             persist(generation().logInvalid());
         }

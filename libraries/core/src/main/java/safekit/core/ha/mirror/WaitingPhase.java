@@ -9,7 +9,7 @@ import safekit.core.ha.generation.GenerationComparison.Source;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.generation.PairRole;
 import safekit.core.ha.generation.PolicyMatch;
-import safekit.core.ha.generation.PolicyMoments;
+import safekit.core.ha.generation.PolicyTransitions;
 import safekit.core.ha.generation.Standing;
 import safekit.core.ha.protection.Protection;
 
@@ -269,7 +269,7 @@ final class WaitingPhase extends StartupPhase {
         ModuleCommand request = attempt().request();
         if (request.since() != 0 && node.replica.hasSameDirectories(answer)) {
             because("an administrator trusts this node except for what is newer than a date");
-            persist(PolicyMoments.trustedUntil(generation(), request.since()));
+            persist(PolicyTransitions.trustedUntil(generation(), request.since()));
         }
         GenerationComparison comparison = node.replica.compareWith(answer);
         boolean discardsOwnData = attempt().is(Command.second) && request.fullsync();
@@ -366,7 +366,7 @@ final class WaitingPhase extends StartupPhase {
     private void promoteByCommand(String reason) {
         if (!node.replica.anchorHolds()) {
             because("an administrator wants other data to be served: a new beginning");
-            node.replica.startOver(PolicyMoments.full(generation().forgotten()));
+            node.replica.startOver(PolicyTransitions.full(generation().forgotten()));
         }
         node.enter(new PromotingPhase(attempt(), true)).begin(reason);
     }

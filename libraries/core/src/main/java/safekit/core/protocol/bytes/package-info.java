@@ -8,7 +8,7 @@
  *
  * <ul>
  *   <li>{@link Reader}, {@link Writer}: typed fields
- *   <li>{@link Refusal}: why input is refused, in words; {@link Drops} counts refusals
+ *   <li>{@link Refusal}: why input is refused, in words; {@link RefusalCounters} counts refusals
  *   <li>{@link Mismatch}: the texts about another key, cluster or version
  * </ul>
  */

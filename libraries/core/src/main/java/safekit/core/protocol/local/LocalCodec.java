@@ -26,7 +26,7 @@ public final class LocalCodec {
     public static final int HEADER_BYTES = 6;
 
     /** The largest body in bytes. Longer output is sent in several messages. */
-    public static final int LARGEST_BODY = 1 << 20;
+    public static final int MAX_BODY_BYTES = 1 << 20;
 
     /** The most arguments, and the most variables, of a request. */
     public static final int MAX_ELEMENTS = 4096;
@@ -37,13 +37,13 @@ public final class LocalCodec {
 
     private LocalCodec() {}
 
-    /** The bytes of a message, ready to be read. Refuses a body above {@link #LARGEST_BODY}. */
+    /** The bytes of a message, ready to be read. Refuses a body above {@link #MAX_BODY_BYTES}. */
     public static ByteBuffer encode(LocalMessage message) throws BadLocalMessage {
         byte[] body = body(message);
-        if (body.length > LARGEST_BODY) {
+        if (body.length > MAX_BODY_BYTES) {
             throw new BadLocalMessage(
                     "a message of %d bytes is too long, at most %d"
-                            .formatted(body.length, LARGEST_BODY));
+                            .formatted(body.length, MAX_BODY_BYTES));
         }
         ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + body.length);
         bytes.put((byte) VERSION).put((byte) kind(message)).putInt(body.length).put(body);

@@ -31,9 +31,10 @@ public final class LocalDecoder {
                     "a message of version %d, expected %d".formatted(version, LocalCodec.VERSION));
         }
         int length = pending.getInt(start + 2);
-        if (length < 0 || length > LocalCodec.LARGEST_BODY) {
+        if (length < 0 || length > LocalCodec.MAX_BODY_BYTES) {
             throw new BadLocalMessage(
-                    "a message of %d bytes, at most %d".formatted(length, LocalCodec.LARGEST_BODY));
+                    "a message of %d bytes, at most %d"
+                            .formatted(length, LocalCodec.MAX_BODY_BYTES));
         }
         if (pending.remaining() < LocalCodec.HEADER_BYTES + length) {
             return null;

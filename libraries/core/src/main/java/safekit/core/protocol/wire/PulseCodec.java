@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
 import safekit.core.config.IpAddress;
 import safekit.core.ha.balance.Neighbour;
-import safekit.core.ha.farm.NodeNews;
+import safekit.core.ha.farm.GossipState;
 import safekit.core.ha.farm.Pulse;
 import safekit.core.ha.farm.View;
 import safekit.core.protocol.bytes.Reader;
@@ -68,7 +68,7 @@ public final class PulseCodec {
     /** Reads a message that is already decrypted. */
     public static Told read(Envelope message, Identity me) throws Refused {
         Reader in = message.body();
-        NodeNews known = known(in, me.nodes());
+        GossipState known = known(in, me.nodes());
         View view = view(in, me.nodes());
         int node = message.header().node();
         int count = in.count8("interfaces", INTERFACES);
@@ -84,7 +84,7 @@ public final class PulseCodec {
     }
 
     private static void write(Writer out, Told payload) {
-        NodeNews known = payload.pulse().known();
+        GossipState known = payload.pulse().known();
         out.u8(known.nodes()).u64(known.open()).u64(known.alive());
         for (int node = 0; node < known.nodes(); node++) {
             out.u64(known.life(node)).i32(number(known.installed(node)));
@@ -107,14 +107,14 @@ public final class PulseCodec {
         return (int) view;
     }
 
-    private static NodeNews known(Reader in, int nodes) throws Refused {
+    private static GossipState known(Reader in, int nodes) throws Refused {
         int count = in.u8("nodes");
         if (count != nodes) {
             throw in.malformed("nodes", "" + count, "" + nodes);
         }
         long open = nodes(in, "nodes that want traffic", nodes);
         long alive = nodes(in, "living nodes", nodes);
-        var known = new NodeNews(nodes);
+        var known = new GossipState(nodes);
         for (int node = 0; node < nodes; node++) {
             long life = in.positive64("life");
             if (life > LIFE_MAX) {

@@ -7,7 +7,7 @@
  *   <li>{@link safekit.core.replication.quarantine.Manifest}: all records about one quarantine
  * </ul>
  *
- * <p>{@code Overwriting} in {@code safekit.core.ha.generation} decides whether data is saved.
+ * <p>{@code OverwritePlan} in {@code safekit.core.ha.generation} decides whether data is saved.
  * {@code Quarantine} and, before a first resync, {@code FirstResyncQuarantine} in {@code
  * safekit.replication.secondary} save it. {@code QuarantineProblems} reports it in {@code safekit
  * status}.

@@ -79,7 +79,7 @@ class ReaderTest {
 
     @Test
     void drops_are_counted_by_reason_with_the_newest_sentence() {
-        var drops = new Drops();
+        var drops = new RefusalCounters();
         drops.count(new Refusal(Refusal.Reason.TOO_OLD, "first"));
         drops.count(new Refusal(Refusal.Reason.TOO_OLD, "second"));
         drops.count(new Refusal(Refusal.Reason.CHECKSUM, "third"));

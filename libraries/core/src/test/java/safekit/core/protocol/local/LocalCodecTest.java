@@ -110,7 +110,7 @@ class LocalCodecTest {
     @Test
     void a_message_above_the_limit_is_not_encoded() {
         assertThatThrownBy(
-                        () -> LocalCodec.encode(new Output(1, new byte[LocalCodec.LARGEST_BODY])))
+                        () -> LocalCodec.encode(new Output(1, new byte[LocalCodec.MAX_BODY_BYTES])))
                 .isInstanceOf(BadLocalMessage.class)
                 .hasMessageContaining("too long");
     }

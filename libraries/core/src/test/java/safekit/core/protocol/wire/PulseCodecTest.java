@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import safekit.core.config.IpAddress;
 import safekit.core.ha.balance.Neighbour;
 import safekit.core.ha.balance.PinnedConnection;
-import safekit.core.ha.farm.NodeNews;
+import safekit.core.ha.farm.GossipState;
 import safekit.core.ha.farm.Pulse;
 import safekit.core.ha.farm.View;
 import safekit.core.protocol.bytes.Abuse;
@@ -33,7 +33,7 @@ class PulseCodecTest {
 
     private static PulseCodec.Told told(Random random, int nodes, int interfaces) {
         long all = nodes == Long.SIZE ? -1 : (1L << nodes) - 1;
-        var known = new NodeNews(nodes);
+        var known = new GossipState(nodes);
         for (int node = 0; node < nodes; node++) {
             known.set(node, random.nextLong() >>> 2, random.nextInt(1 << 30), random.nextBoolean());
         }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import safekit.core.ha.generation.GenerationRecord;
-import safekit.replication.Inquiries;
-import safekit.replication.settings.CopyEstimate;
-import safekit.replication.settings.CopyProgress;
+import safekit.replication.ReplicationQueries;
+import safekit.replication.settings.ResyncSize;
+import safekit.replication.settings.ResyncStatistics;
 import safekit.replication.settings.Verification;
 
 /**
@@ -18,7 +18,7 @@ import safekit.replication.settings.Verification;
  * @param limit {@code reiallowedbw} in bytes per second; 0 = none
  */
 record DataAnswers(
-        Inquiries engine,
+        ReplicationQueries engine,
         Supplier<GenerationRecord> generation,
         IntFunction<Path> directories,
         long limit) {
@@ -45,7 +45,7 @@ record DataAnswers(
         return switch (question) {
             case RFSVERIFY -> verified(engine.verification(from));
             case RFSVERIFY_PROGRESS -> {
-                CopyProgress now = engine.verificationProgress();
+                ResyncStatistics now = engine.verificationProgress();
                 yield new DataAnswer(true, 0, List.of("" + now.percent(), "" + now.secondsLeft()));
             }
             case RFSDIFF -> counted(engine.estimate());
@@ -78,7 +78,7 @@ record DataAnswers(
         return new DataAnswer(true, view.count() == 0 ? 0 : DIFFER, lines);
     }
 
-    private DataAnswer counted(CopyEstimate count) {
+    private DataAnswer counted(ResyncSize count) {
         if (!count.done()) {
             return new DataAnswer(false, 0, List.of());
         }
@@ -94,7 +94,7 @@ record DataAnswers(
                         duration(count)));
     }
 
-    private String duration(CopyEstimate count) {
+    private String duration(ResyncSize count) {
         double measured = engine.progress().secondsFor(count.files(), count.bytes());
         if (measured >= 0) {
             return estimated(measured, count.bytes() / Math.max(measured, 1), "as the last time");

@@ -18,7 +18,7 @@ import safekit.core.diagnostics.message.Message;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.ha.generation.GenerationRecord;
-import safekit.core.ha.generation.Overwriting;
+import safekit.core.ha.generation.OverwritePlan;
 import safekit.core.ha.mirror.Control;
 import safekit.core.ha.mirror.Effect;
 import safekit.core.ha.mirror.Event;
@@ -34,11 +34,11 @@ import safekit.replication.DiskProbe;
 import safekit.replication.ReplicatedDirectories;
 import safekit.replication.ReplicationEngine;
 import safekit.replication.quarantine.Quarantines;
-import safekit.replication.settings.CopyProgress;
-import safekit.replication.settings.Figures;
 import safekit.replication.settings.FrozenFiles;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
+import safekit.replication.settings.ResyncStatistics;
+import safekit.replication.settings.StreamStatistics;
 
 /**
  * Replicates the directories of a mirror. It connects the module with the part {@code replication}.
@@ -148,7 +148,7 @@ public final class DirectoryReplication implements Replication {
                 long since = copy.receiver().policy().since();
                 to.copy(copy.session(), plan(copy.plan()), generation.get(), since);
             }
-            case Effect.Receive(long session, Overwriting overwriting) -> {
+            case Effect.Receive(long session, OverwritePlan overwriting) -> {
                 protection();
                 logResyncStart(overwriting.plan());
                 to.receive(session, generation.get(), quarantines.forResync(overwriting, added()));
@@ -347,12 +347,12 @@ public final class DirectoryReplication implements Replication {
     }
 
     @Override
-    public Optional<Figures> figures() {
+    public Optional<StreamStatistics> figures() {
         return Optional.of(engine().figures().plusUnconfirmed(images.cachedBytes()));
     }
 
     @Override
-    public CopyProgress progress() {
+    public ResyncStatistics progress() {
         return engine().inquiries().progress();
     }
 

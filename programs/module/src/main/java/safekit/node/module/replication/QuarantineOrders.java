@@ -7,12 +7,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import safekit.core.ha.generation.Overwriting;
+import safekit.core.ha.generation.OverwritePlan;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.core.replication.quarantine.ManifestLine;
 import safekit.core.replication.quarantine.QuarantineReason;
 import safekit.node.module.report.Journal;
-import safekit.replication.quarantine.QuarantineOrder;
+import safekit.replication.quarantine.QuarantineRequest;
 import safekit.replication.quarantine.Quarantines;
 
 /**
@@ -26,25 +26,25 @@ record QuarantineOrders(Quarantines all, List<Path> directories, Journal journal
      *
      * @param added whether a directory was added since the nodes were last paired
      */
-    Optional<QuarantineOrder> forResync(Overwriting byRecords, boolean added) {
-        Overwriting overwriting = added ? byRecords.withAddedDirectory() : byRecords;
-        if (overwriting.keep() == Overwriting.Keep.NOTHING) {
+    Optional<QuarantineRequest> forResync(OverwritePlan byRecords, boolean added) {
+        OverwritePlan overwriting = added ? byRecords.withAddedDirectory() : byRecords;
+        if (overwriting.keep() == OverwritePlan.Keep.NOTHING) {
             return Optional.empty();
         }
         QuarantineReason reason = QuarantineReason.ADDED_DIRECTORY;
-        if (byRecords.keep() != Overwriting.Keep.NOTHING) {
+        if (byRecords.keep() != OverwritePlan.Keep.NOTHING) {
             reason = byRecords.givenUp() ? QuarantineReason.GIVEN_UP : QuarantineReason.SPLIT_BRAIN;
         }
-        boolean byFile = overwriting.keep() == Overwriting.Keep.EVERYTHING;
+        boolean byFile = overwriting.keep() == OverwritePlan.Keep.EVERYTHING;
         return Optional.of(order(overwriting.own(), overwriting.other(), byFile, reason));
     }
 
     /** The order for the files with this fingerprint, which a first resync is about to replace. */
-    QuarantineOrder forFirstResync(long fingerprint) {
+    QuarantineRequest forFirstResync(long fingerprint) {
         return order(fingerprint, 0, true, QuarantineReason.FIRST_RESYNC);
     }
 
-    private QuarantineOrder order(long own, long other, boolean byFile, QuarantineReason reason) {
+    private QuarantineRequest order(long own, long other, boolean byFile, QuarantineReason reason) {
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         var heading = new ManifestLine.Heading(now, own, other, byFile, reason.text());
         var roots = new ArrayList<ManifestLine.Root>();
@@ -52,6 +52,6 @@ record QuarantineOrders(Quarantines all, List<Path> directories, Journal journal
             byte[] path = directory.toString().getBytes(StandardCharsets.UTF_8);
             roots.add(new ManifestLine.Root(roots.size(), Bytes.copyOf(path)));
         }
-        return new QuarantineOrder(all, heading, roots, line -> journal.write(line, 0));
+        return new QuarantineRequest(all, heading, roots, line -> journal.write(line, 0));
     }
 }

@@ -13,9 +13,9 @@ import safekit.core.ha.mirror.Effect;
 import safekit.core.ha.mirror.Event;
 import safekit.node.setup.ModuleSetup;
 import safekit.replication.DiskProbe;
-import safekit.replication.settings.CopyProgress;
-import safekit.replication.settings.Figures;
 import safekit.replication.settings.FrozenFiles;
+import safekit.replication.settings.ResyncStatistics;
+import safekit.replication.settings.StreamStatistics;
 
 /**
  * The replication of a module: the stream to the peer, the mounted directories and their logs.
@@ -83,10 +83,10 @@ public interface Replication extends AutoCloseable {
     default void saveOwnFiles(BooleanSupplier cancelled) throws IOException {}
 
     /** What the stream did since the last call; empty without a stream. For one thread only. */
-    Optional<Figures> figures();
+    Optional<StreamStatistics> figures();
 
     /** How far the resync is that this primary serves. Any thread may call it. */
-    CopyProgress progress();
+    ResyncStatistics progress();
 
     /** Keeps the files of this secondary unchanged for a backup, or fails with the reason. */
     FrozenFiles freeze(Path spoolDirectory, long spoolBytes) throws IOException;

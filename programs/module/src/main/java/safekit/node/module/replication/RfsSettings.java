@@ -8,8 +8,8 @@ import safekit.core.replication.CommitWindow;
 import safekit.linux.fuse.FuseOptions;
 import safekit.node.heartbeat.Route;
 import safekit.node.setup.ModuleSetup;
-import safekit.replication.settings.CopySettings;
 import safekit.replication.settings.ReplicationSettings;
+import safekit.replication.settings.ResyncSettings;
 import safekit.replication.settings.Tuning;
 
 /** Translates {@code <rfs>} of the configuration into settings of the replication. */
@@ -47,7 +47,7 @@ final class RfsSettings {
         return new Tuning(
                 rfs.async() == Rfs.Acknowledgement.SECOND,
                 rfs.commit() == Rfs.Commit.SYNC ? CommitWindow.SYNC : CommitWindow.WRITE,
-                new CopySettings(
+                new ResyncSettings(
                         1024L * rfs.resync().bandwidthKilobytes(),
                         rfs.resync().timeout().toNanos(),
                         rfs.resync().threads(),

@@ -8,8 +8,8 @@ import safekit.core.config.module.replication.Rfs;
 import safekit.core.diagnostics.metrics.ModuleMetrics;
 import safekit.core.diagnostics.status.CommitState;
 import safekit.core.ha.mirror.Phase;
-import safekit.replication.settings.CopyProgress;
-import safekit.replication.settings.Figures;
+import safekit.replication.settings.ResyncStatistics;
+import safekit.replication.settings.StreamStatistics;
 
 /** Publishes the statistics of a mirror as resources; {@code -} means unknown. Not thread-safe. */
 public final class ReplicationFigures {
@@ -19,9 +19,9 @@ public final class ReplicationFigures {
     private final Throttle refusedUpdates = new Throttle(Duration.ofSeconds(1));
     private final Throttle streamUpdates = new Throttle(Duration.ofSeconds(3));
     private final Throttle resyncUpdates = new Throttle(Duration.ofSeconds(1));
-    private CopyProgress progress = CopyProgress.NONE;
+    private ResyncStatistics progress = ResyncStatistics.NONE;
     private long unreplicated;
-    private Figures last = Figures.NONE;
+    private StreamStatistics last = StreamStatistics.NONE;
 
     /** Whether the nodes have been in sync during this process, so that the sum is complete. */
     private boolean wasInSync;
@@ -37,7 +37,7 @@ public final class ReplicationFigures {
      *
      * @param figures supplies the figures since its last call; none without replication
      */
-    public void showStream(Phase phase, Supplier<Optional<Figures>> figures) {
+    public void showStream(Phase phase, Supplier<Optional<StreamStatistics>> figures) {
         boolean inSync = phase == Phase.PRIMARY || phase == Phase.SECONDARY;
         if (inSync) {
             wasInSync = true;
@@ -64,8 +64,8 @@ public final class ReplicationFigures {
     /**
      * Publishes the progress of a resync: percent, bytes and files (done/all), and seconds left.
      */
-    public void showResync(Supplier<CopyProgress> source) {
-        CopyProgress now = resyncUpdates.tryAcquire() ? source.get() : progress;
+    public void showResync(Supplier<ResyncStatistics> source) {
+        ResyncStatistics now = resyncUpdates.tryAcquire() ? source.get() : progress;
         if (!now.equals(progress)) {
             progress = now;
             String by = "reintegre";
@@ -81,7 +81,7 @@ public final class ReplicationFigures {
         return new CommitState(mode, last.unconfirmedBytes(), last.unconfirmedMillis());
     }
 
-    private void show(Figures now, boolean inSync) {
+    private void show(StreamStatistics now, boolean inSync) {
         last = now;
         set("rfs.rep_bandwidth", now.replication());
         set("rfs.rei_bandwidth", now.resync());

@@ -18,7 +18,7 @@ import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.home.ModuleHome;
-import safekit.node.setup.KeptPair;
+import safekit.node.setup.PairFile;
 
 /** What the backup commands need to know about a module and its nodes. */
 record Mirrors(Services services, NodeClient client) {
@@ -72,7 +72,7 @@ record Mirrors(Services services, NodeClient client) {
 
     String peer(String module) throws IOException, CommandFailed {
         String own = ownNode();
-        return KeptPair.read(home(module)).nodes().stream()
+        return PairFile.read(home(module)).nodes().stream()
                 .filter(node -> !node.equals(own))
                 .findFirst()
                 .orElseThrow(

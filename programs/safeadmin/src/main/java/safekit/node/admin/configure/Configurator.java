@@ -29,7 +29,7 @@ import safekit.node.admin.supervision.Supervisor;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
-import safekit.node.setup.KeptPair;
+import safekit.node.setup.PairFile;
 import safekit.node.store.ResourceStore;
 import safekit.node.store.UserSetting;
 
@@ -181,7 +181,7 @@ public final class Configurator {
         }
         RunningModule process = running(name, reporter);
         var switches = new ArrayList<String>();
-        supervisor.whileNoneStarts(
+        supervisor.whileStartBlocked(
                 name,
                 () -> {
                     activate(module, cluster, request, process, reporter);
@@ -265,7 +265,7 @@ public final class Configurator {
         List<Difference> differences = services.nodes().differences(name);
         differences.forEach(each -> reporter.warn(each.text()));
         if (!differences.isEmpty()) {
-            List<String> pair = KeptPair.read(module).nodes();
+            List<String> pair = PairFile.read(module).nodes();
             reporter.warn(
                     "All its nodes get what this one has by: safekit -H %s -E %s"
                             .formatted(pair.isEmpty() ? "\"*\"" : String.join(",", pair), name));
@@ -317,7 +317,7 @@ public final class Configurator {
             VirtualAddresses.removeAll(module, previous);
             FreedDirectories.open(module, directories);
             configuration.deconfig(name, reporter);
-            KeptPair.forget(module);
+            PairFile.forget(module);
             Firewall.close(module, reporter);
         } finally {
             if (modules.isConfigured(name)) {

@@ -19,7 +19,7 @@ import safekit.node.bucket.LockLocation;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.Home;
 import safekit.node.local.Reporter;
-import safekit.node.setup.KeptPair;
+import safekit.node.setup.PairFile;
 
 /**
  * Checks a mirror's arbiter or fencing against the other nodes before a configuration is applied.
@@ -247,7 +247,7 @@ public record ProtectionCheck(Home home, Cluster cluster) {
         if (change.named().size() == 2) {
             return change.named();
         }
-        List<String> kept = KeptPair.read(home.module(change.module())).nodes();
+        List<String> kept = PairFile.read(home.module(change.module())).nodes();
         Heart heart = change.next().heart();
         Fencing fencing = change.next().fencing();
         List<String> reached =

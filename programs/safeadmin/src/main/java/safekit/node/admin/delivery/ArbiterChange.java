@@ -38,7 +38,7 @@ import safekit.node.admin.install.Modules;
 import safekit.node.admin.link.NodeSession;
 import safekit.node.admin.operation.Call;
 import safekit.node.home.ModuleHome;
-import safekit.node.setup.KeptPair;
+import safekit.node.setup.PairFile;
 import safekit.node.store.ResourceStore;
 
 /**
@@ -135,7 +135,7 @@ public record ArbiterChange(DaemonContext context, Buckets buckets) {
             throw new CommandFailed(Code.INVALID_ARGUMENT, name + " is not a mirror")
                     .because("only a mirror can have an arbiter");
         }
-        KeptPair pair = KeptPair.read(module);
+        PairFile pair = PairFile.read(module);
         if (pair.nodes().size() != 2 || !pair.obstacle().isEmpty()) {
             throw new CommandFailed(
                             Code.CONFLICT, "the two nodes of %s are not known".formatted(name))

@@ -207,7 +207,7 @@ public final class DeliveryReceiver {
     public synchronized void apply(String id, Step step) throws IOException, CommandFailed {
         Reservation mine = reservations.required(step.module(), id);
         try {
-            files(step.module()).prepareWayBack();
+            files(step.module()).prepareRollback();
             configurator.configure(
                     ConfigRequest.delivered(
                             step.module(), step.author(), step.environment(), mine.moduleId),

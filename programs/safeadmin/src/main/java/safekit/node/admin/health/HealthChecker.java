@@ -33,7 +33,7 @@ import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.setup.KeptPair;
+import safekit.node.setup.PairFile;
 
 /**
  * Runs the health check of a module. In a first round all its nodes deliver their facts; in a
@@ -191,7 +191,7 @@ public record HealthChecker(
         List<String> all = cluster.config().nodes();
         Farm farm = config.farm();
         if (config.mode() == Mode.MIRROR) {
-            List<String> pair = KeptPair.read(module).nodes();
+            List<String> pair = PairFile.read(module).nodes();
             boolean known = pair.contains(cluster.ownNode()) && all.containsAll(pair);
             return known ? all.stream().filter(pair::contains).toList() : all;
         } else if (farm == null) {

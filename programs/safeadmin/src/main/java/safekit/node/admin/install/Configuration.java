@@ -166,7 +166,7 @@ public record Configuration(Home home, Modules modules) {
     }
 
     /** At a module's start, deletes old configurations that were kept for running programs. */
-    public static void forgetFormer(ModuleHome module) throws IOException {
+    public static void deleteOldConfigurations(ModuleHome module) throws IOException {
         new ActiveTree(module).forget();
     }
 

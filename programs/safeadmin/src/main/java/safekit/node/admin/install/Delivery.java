@@ -118,7 +118,7 @@ public record Delivery(Modules modules, ModuleHome module) {
      * Resets the rollback copy to the active configuration. They differ if the delivered changes
      * had also been made here without being applied.
      */
-    public void prepareWayBack() throws IOException {
+    public void prepareRollback() throws IOException {
         String active = active();
         if (active.isEmpty() || !Files.exists(former()) || signature(former()).equals(active)) {
             return;

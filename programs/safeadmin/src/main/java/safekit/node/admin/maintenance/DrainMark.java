@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import safekit.linux.file.DurableFile;
-import safekit.node.store.KeptValues;
+import safekit.node.store.StoredValues;
 
 /** The file that exists from {@code safekit node drain} until {@code resume}. Thread-safe. */
 public final class DrainMark {
@@ -28,7 +28,7 @@ public final class DrainMark {
         if (!isSet()) {
             String now = Long.toString(System.currentTimeMillis() / 1000);
             String name = author.replaceAll("\\p{Cc}", " ");
-            KeptValues.open(file).put(Map.of("author", name, "since", now));
+            StoredValues.open(file).put(Map.of("author", name, "since", now));
         }
     }
 
@@ -36,20 +36,20 @@ public final class DrainMark {
     public synchronized void addStopped(Collection<String> modules) throws IOException {
         var all = new TreeSet<>(stopped());
         if (all.addAll(modules)) {
-            KeptValues.open(file).put(Map.of("stopped", String.join(" ", all)));
+            StoredValues.open(file).put(Map.of("stopped", String.join(" ", all)));
         }
     }
 
     public List<String> stopped() throws IOException {
-        return RunRecord.words(KeptValues.open(file).text("stopped", ""));
+        return RunRecord.words(StoredValues.open(file).text("stopped", ""));
     }
 
     String author() throws IOException {
-        return KeptValues.open(file).text("author", "");
+        return StoredValues.open(file).text("author", "");
     }
 
     long since() throws IOException {
-        return KeptValues.open(file).number("since", 0);
+        return StoredValues.open(file).number("since", 0);
     }
 
     public synchronized void clear() throws IOException {

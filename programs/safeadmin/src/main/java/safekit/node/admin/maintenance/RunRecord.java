@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.linux.file.DurableFile;
 import safekit.linux.process.ProcessIdentity;
 import safekit.node.home.ModuleHome;
-import safekit.node.store.KeptValues;
+import safekit.node.store.StoredValues;
 
 /**
  * A {@code safekit maintenance run} for one module. It is on the disk, so that safeadmin can clean
@@ -35,7 +35,7 @@ record RunRecord(
 
     /** The module's record; null if it has none. */
     static @Nullable RunRecord read(ModuleHome module) throws IOException {
-        KeptValues values = KeptValues.open(file(module));
+        StoredValues values = StoredValues.open(file(module));
         if (values.number("pid", 0) == 0) {
             return null;
         }
@@ -52,7 +52,7 @@ record RunRecord(
     }
 
     void write(ModuleHome module) throws IOException {
-        KeptValues.open(file(module))
+        StoredValues.open(file(module))
                 .put(
                         Map.of(
                                 "pid", Long.toString(owner.id()),

@@ -15,7 +15,7 @@ import safekit.core.diagnostics.message.Message;
 import safekit.core.diagnostics.notification.LogPosition;
 import safekit.core.diagnostics.notification.Notification;
 import safekit.node.home.ModuleHome;
-import safekit.node.setup.KeptPair;
+import safekit.node.setup.PairFile;
 import safekit.node.store.Dates;
 import safekit.node.store.LogEntry;
 import safekit.node.store.ModuleLog;
@@ -76,7 +76,7 @@ record LogReader(ModuleHome module, String node) {
     }
 
     private String peer() throws IOException {
-        return KeptPair.read(module).nodes().stream()
+        return PairFile.read(module).nodes().stream()
                 .filter(each -> !each.equals(node))
                 .findFirst()
                 .orElse("the other node");

@@ -18,8 +18,8 @@ import safekit.node.heartbeat.Heartbeats;
 import safekit.node.heartbeat.Listener;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.store.GenerationFile;
-import safekit.node.store.KeptValues;
 import safekit.node.store.ModuleLog;
+import safekit.node.store.StoredValues;
 
 /**
  * Reports on each heartbeat that a module has no process, and answers the peer's requests. An
@@ -101,7 +101,7 @@ public final class ModuleProxy {
     private static long incarnation(ModuleSetup setup, long deadIncarnation) throws IOException {
         boolean none = deadIncarnation >>> 16 == 0;
         long number = none ? System.currentTimeMillis() / 1000 - 1 : deadIncarnation >>> 16;
-        KeptValues kept = KeptValues.open(setup.home().userVar().resolve("standin"));
+        StoredValues kept = StoredValues.open(setup.home().userVar().resolve("standin"));
         long next = kept.number("number", -1) == number ? kept.number("next", 0) : 0;
         if (FIRST_PROXY_RUN + next > RUN_MASK) {
             throw new IOException("a process of the module must run before it is stood in again");

@@ -34,7 +34,7 @@ public record ModuleCalls(Home home, Predicate<String> runs) {
     }
 
     /** Like {@link #ask}, but waits for a process that was just started. */
-    public int askPatiently(String name, Request request, Consumer<Output> sink)
+    public int askWhenListening(String name, Request request, Consumer<Output> sink)
             throws IOException, CommandFailed {
         try (LocalConnection connection = connect(name)) {
             if (connection == null) {
@@ -54,12 +54,12 @@ public record ModuleCalls(Home home, Predicate<String> runs) {
         return text.toString();
     }
 
-    /** Like {@link #askPatiently}, but returns the whole reply. */
+    /** Like {@link #askWhenListening}, but returns the whole reply. */
     public ModuleReply call(String name, Request request) throws IOException, CommandFailed {
         var output = new ByteArrayOutputStream();
         var errors = new ByteArrayOutputStream();
         int code =
-                askPatiently(
+                askWhenListening(
                         name,
                         request,
                         each -> (each.stream() == 1 ? output : errors).writeBytes(each.bytes()));

@@ -212,7 +212,7 @@ public final class SupervisedProcess {
     }
 
     /** Notes that the module must not restart when this process ends, however it ends. */
-    public void endsForGood(boolean byForce) {
+    public void preventRestart(boolean byForce) {
         if (byForce) {
             forced = true;
         }

@@ -166,7 +166,7 @@ public final class Supervisor implements AutoCloseable {
         Files.createDirectories(module.userVar());
         conditions.require(module, modules.readable(name), command);
         proxies.protect(name);
-        Configuration.forgetFormer(module);
+        Configuration.deleteOldConfigurations(module);
         long incarnation = Incarnations.next(module);
         HeartbeatProxies.Handover handover = proxies.end(name);
         boolean started = false;
@@ -228,7 +228,7 @@ public final class Supervisor implements AutoCloseable {
             return true;
         }
         if (cleaning.contains(name)) {
-            process.endsForGood(true);
+            process.preventRestart(true);
             return true;
         }
         return false;
@@ -265,10 +265,10 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /** Kills the process of a module and cleans up. The module does not restart. */
-    public void killForGood(String name) {
+    public void killWithoutRestart(String name) {
         SupervisedProcess process = process(name);
         if (process != null) {
-            process.endsForGood(true);
+            process.preventRestart(true);
             kill(name, process);
         }
     }
@@ -292,7 +292,7 @@ public final class Supervisor implements AutoCloseable {
 
     /** Does the work while no process of the module runs or starts. Refuses when one runs. */
     public void whileStopped(String name, ExclusiveWork work) throws IOException, CommandFailed {
-        whileNoneStarts(
+        whileStartBlocked(
                 name,
                 () -> {
                     if (runs(name)) {
@@ -303,7 +303,8 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /** Does the work while no process of the module starts. One that runs may end meanwhile. */
-    public void whileNoneStarts(String name, ExclusiveWork work) throws IOException, CommandFailed {
+    public void whileStartBlocked(String name, ExclusiveWork work)
+            throws IOException, CommandFailed {
         synchronized (this) {
             if (!reserved.add(name)) {
                 throw busy(name);

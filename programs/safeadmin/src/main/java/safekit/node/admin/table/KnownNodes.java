@@ -15,7 +15,7 @@ import safekit.core.ha.farm.MemberTable;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.ModuleHome;
-import safekit.node.setup.KeptPair;
+import safekit.node.setup.PairFile;
 
 /**
  * The module tables of this node and of all reachable ones, and where they differ.
@@ -54,7 +54,7 @@ public record KnownNodes(Path modules, ClusterCommands cluster, ClusterMembers m
     /** Like {@link #of(ModuleHome)}, with {@link #tables} that were read once for many modules. */
     public List<String> of(ModuleHome module, List<MemberTable> tables)
             throws IOException, CommandFailed {
-        List<String> pair = KeptPair.read(module).nodes();
+        List<String> pair = PairFile.read(module).nodes();
         if (!pair.isEmpty()) {
             return pair;
         }

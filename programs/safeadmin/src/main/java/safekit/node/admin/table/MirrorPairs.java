@@ -28,7 +28,7 @@ import safekit.node.cluster.ClusterFiles;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.setup.KeptPair;
+import safekit.node.setup.PairFile;
 
 /**
  * Finds out which two nodes each mirror module of this node has. It uses the tables that the nodes
@@ -120,16 +120,16 @@ public final class MirrorPairs {
     /** Updates the stored pairs, because a renamed node remains a member of them. */
     private void rename(ClusterChange change, String own) throws IOException {
         for (String name : modules.configured()) {
-            KeptPair kept = KeptPair.read(home.module(name));
+            PairFile kept = PairFile.read(home.module(name));
             List<String> nodes = MirrorPair.renamed(kept.nodes(), change, own);
             if (!nodes.equals(kept.nodes())) {
-                new KeptPair(nodes, kept.obstacle()).write(home.module(name));
+                new PairFile(nodes, kept.obstacle()).write(home.module(name));
             }
         }
     }
 
     private boolean update(ModuleHome module, Heart heart, Cluster applied) throws IOException {
-        KeptPair kept = KeptPair.read(module);
+        PairFile kept = PairFile.read(module);
         Map<String, List<String>> elsewhere = elsewhere(module.name(), applied);
         String own = applied.ownNode();
         MirrorPair pair =
@@ -141,14 +141,14 @@ public final class MirrorPairs {
                                 MirrorPair.lans(heart, applied.config()),
                                 kept.nodes(),
                                 elsewhere));
-        KeptPair now =
+        PairFile now =
                 switch (pair) {
-                    case MirrorPair.Unknown(String why) -> new KeptPair(kept.nodes(), why);
+                    case MirrorPair.Unknown(String why) -> new PairFile(kept.nodes(), why);
                     // A node that left the cluster for a while comes back to its pair.
                     case MirrorPair.Nodes known ->
                             kept.nodes().isEmpty() || elsewhere.containsKey(known.other(own))
-                                    ? new KeptPair(known.nodes(), "")
-                                    : new KeptPair(kept.nodes(), "");
+                                    ? new PairFile(known.nodes(), "")
+                                    : new PairFile(kept.nodes(), "");
                 };
         if (!now.equals(kept)) {
             now.write(module);
@@ -184,7 +184,7 @@ public final class MirrorPairs {
         if (applied != null) {
             List<String> nodes = applied.config().nodes();
             for (String name : modules.configured()) {
-                KeptPair kept = KeptPair.read(home.module(name));
+                PairFile kept = PairFile.read(home.module(name));
                 if (kept.obstacle().isEmpty() && kept.nodes().contains(applied.ownNode())) {
                     String other = other(kept, applied.ownNode());
                     if (nodes.contains(other)) {
@@ -196,7 +196,7 @@ public final class MirrorPairs {
         return peers;
     }
 
-    private static String other(KeptPair kept, String own) {
+    private static String other(PairFile kept, String own) {
         return kept.nodes().get(1 - kept.nodes().indexOf(own));
     }
 
@@ -219,7 +219,7 @@ public final class MirrorPairs {
                     "'%s' is no other node of the cluster, which has %s"
                             .formatted(peer, String.join(", ", nodes)));
         }
-        KeptPair kept = KeptPair.read(module);
+        PairFile kept = PairFile.read(module);
         String before = kept.nodes().contains(own) ? other(kept, own) : peer;
         if (!before.equals(peer) && elsewhere(module.name(), applied).containsKey(before)) {
             throw new CommandFailed(
@@ -227,12 +227,12 @@ public final class MirrorPairs {
                             "%s is still configured on %s".formatted(module.name(), before))
                     .advise("run %s there first", "safekit deconfig -m " + module.name());
         }
-        new KeptPair(List.of(own, peer), "").write(module);
+        new PairFile(List.of(own, peer), "").write(module);
     }
 
     /** Why the module cannot run with another node yet; null when it can. */
     public @Nullable String obstacle(String module) throws IOException {
-        String obstacle = KeptPair.read(home.module(module)).obstacle();
+        String obstacle = PairFile.read(home.module(module)).obstacle();
         return obstacle.isEmpty() ? null : obstacle;
     }
 }

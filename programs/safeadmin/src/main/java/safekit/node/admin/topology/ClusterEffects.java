@@ -23,7 +23,7 @@ import safekit.node.cluster.SecondaryAddresses;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
-import safekit.node.setup.KeptPair;
+import safekit.node.setup.PairFile;
 
 /**
  * Finds out what another cluster configuration would do to the modules of this node, before it is
@@ -138,6 +138,6 @@ public record ClusterEffects(
                 ClusterEffect.pairIn(
                         config.heart(),
                         before == null ? null : before.config(),
-                        KeptPair.read(module).nodes()));
+                        PairFile.read(module).nodes()));
     }
 }

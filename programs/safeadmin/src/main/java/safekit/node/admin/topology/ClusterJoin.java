@@ -16,7 +16,7 @@ import safekit.node.admin.operation.Call;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.OwnNode;
-import safekit.node.setup.KeptPair;
+import safekit.node.setup.PairFile;
 
 /**
  * Does {@code cluster join}: brings a node that waits for it into the cluster of this one, or makes
@@ -138,7 +138,7 @@ record ClusterJoin(DaemonContext context, Call call, @Nullable Cluster now) {
         for (String name : now == null ? List.<String>of() : context.modules().configured()) {
             ModuleConfig config = context.modules().readable(name);
             Mode mode = config == null ? null : config.mode();
-            List<String> pair = KeptPair.read(context.home().module(name)).nodes();
+            List<String> pair = PairFile.read(context.home().module(name)).nodes();
             if (mode == Mode.MIRROR && pair.contains(node)) {
                 lines.add(
                         "    safekit -H %1$s -E %2$s && safekit -H %3$s second -m %2$s"

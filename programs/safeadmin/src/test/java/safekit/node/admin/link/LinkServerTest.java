@@ -92,7 +92,7 @@ class LinkServerTest {
         listen(LONG);
         Socket socket = connect();
         ClusterKey _ = greet(socket);
-        new DataOutputStream(socket.getOutputStream()).writeInt(LocalCodec.LARGEST_BODY);
+        new DataOutputStream(socket.getOutputStream()).writeInt(LocalCodec.MAX_BODY_BYTES);
         assertThat(socket.getInputStream().read()).isEqualTo(-1);
     }
 

@@ -87,7 +87,7 @@ public record CleanHandlers(DaemonContext context) {
             call.step("The module %s has no process".formatted(name));
             return;
         }
-        context.supervisor().killForGood(name);
+        context.supervisor().killWithoutRestart(name);
         context.stops().awaitEnd(name, "clean", call);
         call.step("The process of the module %s was killed".formatted(name));
     }

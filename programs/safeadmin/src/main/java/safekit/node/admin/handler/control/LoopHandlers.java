@@ -12,7 +12,7 @@ import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.ModuleReply;
 import safekit.node.home.ModuleHome;
-import safekit.node.store.KeptLoopCounter;
+import safekit.node.store.LoopCounterFile;
 
 /** Changes and checks a module's counter of automatic repairs, which {@code maxloop} limits. */
 public record LoopHandlers(DaemonContext context) {
@@ -47,7 +47,7 @@ public record LoopHandlers(DaemonContext context) {
     private static LoopStatus runOnStored(Action action, ModuleHome module, LoopLimit limit)
             throws IOException {
         long now = System.currentTimeMillis() / 1000;
-        KeptLoopCounter stored = KeptLoopCounter.open(module);
+        LoopCounterFile stored = LoopCounterFile.open(module);
         LoopCounter counter = stored.read(now);
         return switch (action) {
             case check -> new LoopStatus(counter.limitReached(now, limit));

@@ -49,7 +49,7 @@ public record StopHandlers(DaemonContext context) {
             throw e;
         }
         if (process != null) {
-            process.endsForGood(false);
+            process.preventRestart(false);
             transition.expectExit(process);
         }
     }
@@ -67,7 +67,7 @@ public record StopHandlers(DaemonContext context) {
         }
         SupervisedProcess process = context.supervisor().process(name);
         if (process != null) {
-            process.endsForGood(true);
+            process.preventRestart(true);
         }
         Duration timeout = context.settings().patience(name);
         Request request =
@@ -76,7 +76,7 @@ public record StopHandlers(DaemonContext context) {
         Interrupts.run(() -> asking.join(timeout));
         int seconds = Math.toIntExact(Math.max(1, timeout.toSeconds()));
         if (!context.states().await(name, _ -> !context.runs(name), seconds, call)) {
-            context.supervisor().killForGood(name);
+            context.supervisor().killWithoutRestart(name);
         }
     }
 
@@ -84,7 +84,7 @@ public record StopHandlers(DaemonContext context) {
         try {
             context.calls().ask(module, request, _ -> {});
         } catch (IOException noAnswer) {
-            context.supervisor().killForGood(module);
+            context.supervisor().killWithoutRestart(module);
         }
     }
 

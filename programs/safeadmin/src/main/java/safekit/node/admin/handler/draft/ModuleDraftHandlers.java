@@ -43,7 +43,7 @@ import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.RunningModule;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.ModuleHome;
-import safekit.node.setup.KeptPair;
+import safekit.node.setup.PairFile;
 import safekit.node.store.UserSetting;
 
 /**
@@ -199,7 +199,7 @@ public record ModuleDraftHandlers(DaemonContext context, Services services) {
 
     private List<String> nodes(Call call, ModuleHome module) throws IOException, CommandFailed {
         String named = call.has(Common.NODES) ? call.get(Common.NODES) : "*";
-        List<String> pair = KeptPair.read(module).nodes();
+        List<String> pair = PairFile.read(module).nodes();
         return named.equals("*") && !pair.isEmpty()
                 ? pair
                 : NodeNames.parse(named, context.cluster().required().config());

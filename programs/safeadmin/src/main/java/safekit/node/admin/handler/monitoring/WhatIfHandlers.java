@@ -28,7 +28,7 @@ import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.home.ModuleHome;
-import safekit.node.store.KeptLoopCounter;
+import safekit.node.store.LoopCounterFile;
 
 /**
  * Shows which failover rule would act if resources had other values, and what would follow. The
@@ -103,7 +103,7 @@ public record WhatIfHandlers(DaemonContext context) {
                 context.settings().failover(home),
                 !known.getOrDefault("usersetting.checker", "on").equals("off")
                         && !known.getOrDefault("usersetting.maintenance", "off").equals("on"),
-                KeptLoopCounter.open(home).read(now),
+                LoopCounterFile.open(home).read(now),
                 service.loopLimit(),
                 now);
     }

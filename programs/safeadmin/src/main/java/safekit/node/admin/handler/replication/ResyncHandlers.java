@@ -10,7 +10,7 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.ReplicationOperations;
 import safekit.api.replication.ResyncPolicy;
 import safekit.core.ha.generation.GenerationRecord;
-import safekit.core.ha.generation.PolicyMoments;
+import safekit.core.ha.generation.PolicyTransitions;
 import safekit.core.ha.generation.SyncPolicy;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.LowerTree;
@@ -50,7 +50,7 @@ public record ResyncHandlers(DaemonContext context) {
         whileStopped(
                 module,
                 () -> {
-                    change(module, PolicyMoments::opened);
+                    change(module, PolicyTransitions::opened);
                     DurableFile.write(module.opened(), "");
                     FreedDirectories.lift(directories(module));
                 });
@@ -88,7 +88,7 @@ public record ResyncHandlers(DaemonContext context) {
         if (context.runs(module.name())) {
             sendPolicy(module, SyncPolicy.Kind.FULL, "", true, call);
         } else {
-            whileStopped(module, () -> policy(module, PolicyMoments::full, call.author()));
+            whileStopped(module, () -> policy(module, PolicyTransitions::full, call.author()));
         }
     }
 
@@ -127,7 +127,7 @@ public record ResyncHandlers(DaemonContext context) {
         for (Path directory : directories(module)) {
             sync(directory);
         }
-        policy(module, t -> PolicyMoments.backedUp(t, uid, checked), author);
+        policy(module, t -> PolicyTransitions.backedUp(t, uid, checked), author);
         if (checked) {
             Files.deleteIfExists(module.opened());
         }
@@ -161,7 +161,7 @@ public record ResyncHandlers(DaemonContext context) {
                                 "safekit rfs open -m " + module.name());
             }
         }
-        policy(module, t -> PolicyMoments.restored(t, uid, checked), author);
+        policy(module, t -> PolicyTransitions.restored(t, uid, checked), author);
         if (checked) {
             Files.deleteIfExists(module.opened());
         }

@@ -13,17 +13,17 @@ import safekit.linux.file.DurableFile;
  * A small file of values that survive restarts, one {@code name=value} per line: for example the
  * loop counter of a module. One writer at a time; not thread-safe.
  */
-public final class KeptValues {
+public final class StoredValues {
     private final Path file;
     private final Map<String, String> values = new TreeMap<>();
 
-    private KeptValues(Path file) {
+    private StoredValues(Path file) {
         this.file = file;
     }
 
     /** Reads the file. A missing file has no values; lines without {@code =} are ignored. */
-    public static KeptValues open(Path file) throws IOException {
-        var kept = new KeptValues(file);
+    public static StoredValues open(Path file) throws IOException {
+        var kept = new StoredValues(file);
         try {
             for (String line : Files.readAllLines(file, StandardCharsets.UTF_8)) {
                 int equal = line.indexOf('=');

@@ -10,10 +10,10 @@ import safekit.node.home.ModuleHome;
  * (docs/manual/failover-rules.md). The module's process writes it, and safeadmin does while no
  * process runs. Not thread-safe.
  */
-public record KeptLoopCounter(KeptValues kept) {
+public record LoopCounterFile(StoredValues kept) {
     /** Opens the file of this module. */
-    public static KeptLoopCounter open(ModuleHome module) throws IOException {
-        return new KeptLoopCounter(KeptValues.open(module.userVar().resolve("loopcounter")));
+    public static LoopCounterFile open(ModuleHome module) throws IOException {
+        return new LoopCounterFile(StoredValues.open(module.userVar().resolve("loopcounter")));
     }
 
     /** The stored counter; a new one when none was stored. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import safekit.linux.file.DurableFile;
 import safekit.node.home.ModuleHome;
-import safekit.node.store.KeptValues;
+import safekit.node.store.StoredValues;
 
 /**
  * The file {@code SAFEUSERVAR/pair}: which two nodes of a larger cluster a mirror module has.
@@ -16,18 +16,18 @@ import safekit.node.store.KeptValues;
  * @param nodes names of both; empty when they were never known
  * @param obstacle why the module cannot run with them now; empty when it can
  */
-public record KeptPair(List<String> nodes, String obstacle) {
+public record PairFile(List<String> nodes, String obstacle) {
     /** For a module whose nodes were never known. */
-    public static final KeptPair NONE = new KeptPair(List.of(), "");
+    public static final PairFile NONE = new PairFile(List.of(), "");
 
-    public KeptPair {
+    public PairFile {
         nodes = List.copyOf(nodes);
     }
 
-    public static KeptPair read(ModuleHome module) throws IOException {
-        KeptValues kept = KeptValues.open(file(module));
+    public static PairFile read(ModuleHome module) throws IOException {
+        StoredValues kept = StoredValues.open(file(module));
         String names = kept.text("nodes", "");
-        return new KeptPair(
+        return new PairFile(
                 names.isEmpty() ? List.of() : List.of(names.split(" ", -1)),
                 kept.text("obstacle", ""));
     }
@@ -35,7 +35,7 @@ public record KeptPair(List<String> nodes, String obstacle) {
     /** Writes the file; on return it is on the disk. */
     public void write(ModuleHome module) throws IOException {
         Files.createDirectories(module.userVar());
-        KeptValues.open(file(module))
+        StoredValues.open(file(module))
                 .put(Map.of("nodes", String.join(" ", nodes), "obstacle", obstacle));
     }
 

@@ -5,18 +5,18 @@ package safekit.core.ha.farm;
  * are in primitive arrays, because every heartbeat of every node carries them. Not thread-safe; the
  * copy in a {@link Pulse} does not change.
  */
-public final class NodeNews {
+public final class GossipState {
     private final long[] life;
     private final long[] installed;
     private long open;
     private long alive;
 
-    public NodeNews(int nodes) {
+    public GossipState(int nodes) {
         life = new long[nodes];
         installed = new long[nodes];
     }
 
-    private NodeNews(NodeNews other) {
+    private GossipState(GossipState other) {
         life = other.life.clone();
         installed = other.installed.clone();
         open = other.open;
@@ -24,8 +24,8 @@ public final class NodeNews {
     }
 
     /** Another object with the same content. */
-    public NodeNews copy() {
-        return new NodeNews(this);
+    public GossipState copy() {
+        return new GossipState(this);
     }
 
     public int nodes() {
@@ -68,7 +68,7 @@ public final class NodeNews {
     }
 
     /** Takes over what {@code other} knows of {@code node}, if that is newer. */
-    void learn(int node, NodeNews other) {
+    void learn(int node, GossipState other) {
         if (other.life[node] > life[node]) {
             set(node, other.life[node], other.installed[node], has(other.open, node));
         }

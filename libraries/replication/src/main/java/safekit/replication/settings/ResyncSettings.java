@@ -10,7 +10,7 @@ package safekit.replication.settings;
  * @param commitPackets {@code reicommit}: after this many packets of a file the secondary syncs it;
  *     0 = at the end only
  */
-public record CopySettings(
+public record ResyncSettings(
         long bytesPerSecond, long timeoutNanos, int readers, int packetBytes, int commitPackets) {
     private static final int PACKET_MAX = 1 << 20;
     private static final int BLOCK = 4096;

@@ -15,7 +15,7 @@ import safekit.node.fixture.TestHome;
 import safekit.node.heartbeat.Route;
 
 /** Configures a mirror module for two nodes of a cluster of three. */
-class KeptPairTest {
+class PairFileTest {
     private static final String CLUSTER =
             """
             <cluster><lans>
@@ -39,21 +39,21 @@ class KeptPairTest {
         assertThatThrownBy(() -> ModuleSetup.read(home.module, 1, "node1"))
                 .isInstanceOf(StartDeferredException.class)
                 .hasMessageContaining("run safekit config -m mirror");
-        new KeptPair(List.of(), "nobody knows").write(home.module);
+        new PairFile(List.of(), "nobody knows").write(home.module);
         assertThatThrownBy(() -> ModuleSetup.read(home.module, 1, "node1"))
                 .isInstanceOf(StartDeferredException.class)
                 .hasMessage("nobody knows");
-        KeptPair.forget(home.module);
-        assertThat(KeptPair.read(home.module)).isEqualTo(KeptPair.NONE);
+        PairFile.forget(home.module);
+        assertThat(PairFile.read(home.module)).isEqualTo(PairFile.NONE);
     }
 
     @Test
     void positions_are_those_of_the_two_and_the_third_one_is_a_stranger(@TempDir Path safe)
             throws IOException {
         TestHome home = home(safe);
-        var pair = new KeptPair(List.of("node2", "node1"), "");
+        var pair = new PairFile(List.of("node2", "node1"), "");
         pair.write(home.module);
-        assertThat(KeptPair.read(home.module)).isEqualTo(pair);
+        assertThat(PairFile.read(home.module)).isEqualTo(pair);
         ModuleSetup first = ModuleSetup.read(home.module, 1, "node1");
         ModuleSetup second = ModuleSetup.read(home.module, 1, "node2");
         assertThat(first.identity().node()).isZero();

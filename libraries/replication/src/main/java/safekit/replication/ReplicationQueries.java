@@ -8,14 +8,14 @@ import safekit.replication.primary.ChangeLog;
 import safekit.replication.primary.Sender;
 import safekit.replication.resync.Resync;
 import safekit.replication.resync.ResyncEstimator;
-import safekit.replication.settings.CopyEstimate;
-import safekit.replication.settings.CopyProgress;
+import safekit.replication.settings.ResyncSize;
+import safekit.replication.settings.ResyncStatistics;
 import safekit.replication.settings.Verification;
 import safekit.replication.tree.TreeAccess;
 import safekit.replication.verification.Verifications;
 
 /** Answers an administrator's questions about replicated data. Thread-safe. */
-public final class Inquiries {
+public final class ReplicationQueries {
     private final Sender sender;
     private final ChangeLog log;
     private final Resync resync;
@@ -29,7 +29,7 @@ public final class Inquiries {
     /**
      * @param verify requests a verification from the primary; returns an error, or an empty text
      */
-    Inquiries(
+    ReplicationQueries(
             Sender sender,
             TreeAccess tree,
             ChangeLog log,
@@ -45,7 +45,7 @@ public final class Inquiries {
     }
 
     /** The progress of the resync that this primary sends. */
-    public CopyProgress progress() {
+    public ResyncStatistics progress() {
         return resync.progress();
     }
 
@@ -55,7 +55,7 @@ public final class Inquiries {
     }
 
     /** What {@link #beginEstimate} has counted. */
-    public CopyEstimate estimate() {
+    public ResyncSize estimate() {
         return estimate.count();
     }
 
@@ -66,7 +66,7 @@ public final class Inquiries {
     }
 
     /** How far the verification has come. The first call begins to count the files to compare. */
-    public CopyProgress verificationProgress() {
+    public ResyncStatistics verificationProgress() {
         if (!counted.getAndSet(true)) {
             var all = new Extents();
             all.addEverything();

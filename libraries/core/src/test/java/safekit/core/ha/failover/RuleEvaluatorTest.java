@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** What a module is told about its rules from one evaluation to the next. */
-class RuleBookTest {
+class RuleEvaluatorTest {
     private static final Duration PERIOD = Duration.ofSeconds(5);
 
     private final List<String> wanted = new ArrayList<>();
     private final Map<String, String> values = new TreeMap<>();
-    private final RuleBook book = new RuleBook(rules(), new Noted());
+    private final RuleEvaluator book = new RuleEvaluator(rules(), new Noted());
     private long now;
 
     private static RuleSet rules() {
@@ -33,7 +33,7 @@ class RuleBookTest {
         return new RuleSet(all, List.of(), Set.of("tcp.web"), PERIOD, PERIOD);
     }
 
-    private final class Noted implements RuleBook.Wanted {
+    private final class Noted implements RuleEvaluator.Wanted {
         @Override
         public void because(Verdict.Act rule, List<String> resources) {
             wanted.add("because " + rule.label() + " " + resources);

@@ -15,7 +15,7 @@ package safekit.replication.settings;
  *     had not confirmed at the end of the interval
  * @param unconfirmedMillis the age of the oldest answered change that it had not confirmed then
  */
-public record Figures(
+public record StreamStatistics(
         long replication,
         long resync,
         long out,
@@ -27,11 +27,11 @@ public record Figures(
         long unconfirmedBytes,
         long unconfirmedMillis) {
     /** The figures of an interval in which nothing was sent. */
-    public static final Figures NONE = new Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    public static final StreamStatistics NONE = new StreamStatistics(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
     /** Adds data that is cached above the replication. */
-    public Figures plusUnconfirmed(long bytes) {
-        return new Figures(
+    public StreamStatistics plusUnconfirmed(long bytes) {
+        return new StreamStatistics(
                 replication,
                 resync,
                 out,

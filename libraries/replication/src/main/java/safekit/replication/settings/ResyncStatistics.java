@@ -10,7 +10,7 @@ package safekit.replication.settings;
  * @param filesTotal -1 while the total is being counted
  * @param seconds since it began
  */
-public record CopyProgress(
+public record ResyncStatistics(
         boolean running,
         long bytesDone,
         long bytesTotal,
@@ -18,7 +18,7 @@ public record CopyProgress(
         long filesTotal,
         double seconds) {
     /** Stands for no resync. */
-    public static final CopyProgress NONE = new CopyProgress(false, 0, 0, 0, 0, 0);
+    public static final ResyncStatistics NONE = new ResyncStatistics(false, 0, 0, 0, 0, 0);
 
     /** A small file costs about as much as this many bytes. */
     private static final long FILE_COST = 64 << 10;

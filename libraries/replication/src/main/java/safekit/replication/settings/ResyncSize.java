@@ -9,8 +9,7 @@ package safekit.replication.settings;
  * @param bytes of their data
  * @param problem why it could not be counted, or empty
  */
-public record CopyEstimate(
-        boolean done, boolean everything, long files, long bytes, String problem) {
+public record ResyncSize(boolean done, boolean everything, long files, long bytes, String problem) {
     /** Not counted yet. */
-    public static final CopyEstimate UNKNOWN = new CopyEstimate(false, false, 0, 0, "");
+    public static final ResyncSize UNKNOWN = new ResyncSize(false, false, 0, 0, "");
 }

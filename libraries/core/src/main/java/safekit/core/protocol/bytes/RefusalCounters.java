@@ -7,11 +7,11 @@ import java.util.Map;
  * Counts the messages that a receiver refused, by reason, and keeps the last explanation for each
  * reason. Not thread-safe.
  */
-public final class Drops {
+public final class RefusalCounters {
     private final Map<Refusal.Reason, Long> counts = new EnumMap<>(Refusal.Reason.class);
     private final Map<Refusal.Reason, String> sentences = new EnumMap<>(Refusal.Reason.class);
 
-    public Drops() {}
+    public RefusalCounters() {}
 
     /** Counts one refused message. */
     public void count(Refusal refusal) {

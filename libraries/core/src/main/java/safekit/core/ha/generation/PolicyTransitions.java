@@ -10,8 +10,8 @@ import safekit.core.ha.generation.SyncPolicy.Stage;
  * method returns the new generation record; the caller writes it to the disk before it answers the
  * administrator.
  */
-public final class PolicyMoments {
-    private PolicyMoments() {}
+public final class PolicyTransitions {
+    private PolicyTransitions() {}
 
     /**
      * {@code rfssync full}, {@code prim fullsync}, {@code second fullsync}: the next resync

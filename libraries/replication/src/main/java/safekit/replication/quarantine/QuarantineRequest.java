@@ -13,7 +13,7 @@ import safekit.core.replication.quarantine.ManifestLine;
  * @param roots the replicated directories
  * @param tell writes to the module's log
  */
-public record QuarantineOrder(
+public record QuarantineRequest(
         Quarantines all,
         ManifestLine.Heading heading,
         List<ManifestLine.Root> roots,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class PolicyMomentsTest {
+class PolicyTransitionsTest {
     private static final GenerationRecord SENDER = GenerationRecord.empty(1).first(7);
 
     private static GenerationComparison.Copy copied(GenerationRecord receiver) {
@@ -15,10 +15,10 @@ class PolicyMomentsTest {
     @Test
     void after_an_interrupted_copy_no_date_is_trusted() {
         GenerationRecord first =
-                PolicyMoments.trustedUntil(GenerationRecord.empty(1), 1000).receiving();
+                PolicyTransitions.trustedUntil(GenerationRecord.empty(1), 1000).receiving();
         assertThat(copied(first)).isEqualTo(GenerationComparison.Copy.SINCE_DATE);
         assertThat(copied(first.receiving())).isEqualTo(GenerationComparison.Copy.EVERYTHING);
-        GenerationRecord ordered = PolicyMoments.trustedUntil(first, 1000);
+        GenerationRecord ordered = PolicyTransitions.trustedUntil(first, 1000);
         assertThat(copied(ordered.receiving())).isEqualTo(GenerationComparison.Copy.EVERYTHING);
     }
 }

@@ -12,7 +12,7 @@ import safekit.core.ha.generation.GenerationComparison.Copy;
  * @param other the id of the data that replaces it
  * @param givenUp whether an administrator gave the node's own data up
  */
-public record Overwriting(Copy plan, Keep keep, long own, long other, boolean givenUp) {
+public record OverwritePlan(Copy plan, Keep keep, long own, long other, boolean givenUp) {
     /** What a node saves of its own data. */
     public enum Keep {
         /** The sender has had everything that is overwritten. */
@@ -24,10 +24,10 @@ public record Overwriting(Copy plan, Keep keep, long own, long other, boolean gi
     }
 
     /** Compares the generation records of both nodes at the beginning of a resync. */
-    public static Overwriting of(GenerationRecord sender, GenerationRecord receiver) {
+    public static OverwritePlan of(GenerationRecord sender, GenerationRecord receiver) {
         Copy plan = GenerationComparison.copy(sender, receiver);
         Keep keep = plan == Copy.EVERYTHING ? Keep.EVERYTHING : Keep.CHANGES;
-        return new Overwriting(
+        return new OverwritePlan(
                 plan,
                 GenerationComparison.discards(sender, receiver) ? keep : Keep.NOTHING,
                 receiver.held(),
@@ -45,15 +45,15 @@ public record Overwriting(Copy plan, Keep keep, long own, long other, boolean gi
     }
 
     /** The same resync, but the receiver saves nothing. Only the simulator uses it. */
-    public Overwriting withoutSaving() {
-        return new Overwriting(plan, Keep.NOTHING, own, other, givenUp);
+    public OverwritePlan withoutSaving() {
+        return new OverwritePlan(plan, Keep.NOTHING, own, other, givenUp);
     }
 
     /**
      * The same resync, but the receiver saves all that is overwritten: a directory was added since
      * the nodes were a pair, and no generation record knows what is in it.
      */
-    public Overwriting withAddedDirectory() {
-        return new Overwriting(plan, Keep.EVERYTHING, own, other, givenUp);
+    public OverwritePlan withAddedDirectory() {
+        return new OverwritePlan(plan, Keep.EVERYTHING, own, other, givenUp);
     }
 }

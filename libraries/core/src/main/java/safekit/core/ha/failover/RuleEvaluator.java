@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
  * the state machine what the rules want. The state machine decides the rules of replication itself.
  * Not thread-safe.
  */
-public final class RuleBook {
+public final class RuleEvaluator {
     private final Wanted listener;
     private RuleSet rules;
     private FailoverMachine machine;
@@ -47,7 +47,7 @@ public final class RuleBook {
     }
 
     /** The rules of a module that starts. */
-    public RuleBook(RuleSet rules, Wanted listener) {
+    public RuleEvaluator(RuleSet rules, Wanted listener) {
         this.rules = rules;
         this.listener = listener;
         assignments = rules.assignments();

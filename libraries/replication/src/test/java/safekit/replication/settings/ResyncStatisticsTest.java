@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /** The time that {@code rfsdiff} foretells from the last copy. */
-class CopyProgressTest {
+class ResyncStatisticsTest {
     private static final long GIB = 1L << 30;
 
-    private static CopyProgress done(long files, long bytes, double seconds) {
-        return new CopyProgress(false, bytes, bytes, files, files, seconds);
+    private static ResyncStatistics done(long files, long bytes, double seconds) {
+        return new ResyncStatistics(false, bytes, bytes, files, files, seconds);
     }
 
     @Test
     void a_small_copy_foretells_nothing() {
         assertThat(done(3, 10_000, 0.5).secondsFor(1, 2 * GIB)).isNegative();
-        assertThat(CopyProgress.NONE.secondsFor(1, 2 * GIB)).isNegative();
+        assertThat(ResyncStatistics.NONE.secondsFor(1, 2 * GIB)).isNegative();
     }
 
     @Test
