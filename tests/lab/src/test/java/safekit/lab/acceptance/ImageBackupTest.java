@@ -70,6 +70,23 @@ class ImageBackupTest extends WithBackups {
         assertThat(sh(node2, "ls /var/tmp")).isEmpty();
     }
 
+    @Test
+    void a_busy_writer_never_gets_a_file_beside_the_image_during_a_restore() {
+        backUp();
+        // A subshell writes, because the stop kills whatever has a file in the image open.
+        launch(
+                node1,
+                "until [ -e /run/restored ]; do (: >replicated/stray) 2>/dev/null || true; done");
+        try {
+            await(node1, "test -e replicated/stray");
+            node1.order("backup", "restore", "--yes");
+        } finally {
+            sh(node1, "touch /run/restored");
+        }
+        assertThat(sh(node1, "ls -A safekit-restore-*/replaced$PWD/replicated"))
+                .isEqualTo("safekit-image.ext4\n");
+    }
+
     @ParameterizedTest
     @MethodSource("restics")
     void a_restored_image_is_sparse_and_reaches_the_secondary(Path restic) {

@@ -20,7 +20,6 @@ import safekit.api.backup.RestorePlan;
 import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.MonitoringOperations;
-import safekit.api.catalog.ReplicationOperations;
 import safekit.api.monitoring.ClusterStatus;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
@@ -32,6 +31,7 @@ import safekit.linux.file.FileTree;
 import safekit.linux.process.OpenPaths;
 import safekit.linux.process.ProcessEntry;
 import safekit.linux.process.Program;
+import safekit.node.admin.handler.replication.ResyncHandlers;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 
@@ -242,7 +242,7 @@ final class Restore {
                 marks.oweStart(module);
                 onReachableNodes(ControlOperations.MODULE_STOP, ModuleState.STOP, call);
             }
-            invoke(ReplicationOperations.RFS_OPEN, call);
+            ResyncHandlers.invalidateLogs(mirrors.services().supervisor(), mirrors.home(module));
             files(call).protect();
             if (earlier == null) {
                 files(call).keep(work);

@@ -56,6 +56,12 @@ public record ResyncHandlers(DaemonContext context) {
                 });
     }
 
+    /** Like {@code rfs open}, for a caller that writes beneath the write protection. */
+    public static void invalidateLogs(Supervisor supervisor, ModuleHome module)
+            throws IOException, CommandFailed {
+        whileStopped(supervisor, module, () -> change(module, PolicyTransitions::opened));
+    }
+
     private void close(Call call) throws IOException, CommandFailed {
         ModuleHome module = replicating(call);
         whileStopped(module, () -> Files.deleteIfExists(module.opened()));
@@ -188,7 +194,11 @@ public record ResyncHandlers(DaemonContext context) {
      */
     private void whileStopped(ModuleHome module, ExclusiveWork work)
             throws IOException, CommandFailed {
-        Supervisor supervisor = context.supervisor();
+        whileStopped(context.supervisor(), module, work);
+    }
+
+    private static void whileStopped(Supervisor supervisor, ModuleHome module, ExclusiveWork work)
+            throws IOException, CommandFailed {
         supervisor.whileStopped(
                 module.name(),
                 () -> {
