@@ -199,7 +199,9 @@ public final class LockStore {
                     Code.INVALID_ARGUMENT, "'%s' is not a module name".formatted(module));
         }
         Entry entry = entries.computeIfAbsent(module, _ -> new Entry());
-        if (Interrupts.orFail(module, () -> entry.mutex.tryLock(BUSY_SECONDS, TimeUnit.SECONDS))) {
+        if (Interrupts.orFail(
+                "the lock of " + module,
+                () -> entry.mutex.tryLock(BUSY_SECONDS, TimeUnit.SECONDS))) {
             return entry;
         }
         throw new CommandFailed(Code.BUSY, "a write to %s hangs".formatted(directory));

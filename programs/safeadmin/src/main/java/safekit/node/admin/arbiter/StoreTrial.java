@@ -1,6 +1,7 @@
 package safekit.node.admin.arbiter;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.BucketUrl;
 import safekit.core.config.module.network.Arbiter;
+import safekit.linux.concurrent.Interrupts;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.node.bucket.Bucket;
@@ -256,8 +258,11 @@ final class StoreTrial implements AutoCloseable {
         return request.send();
     }
 
-    private void pauseIfThrottled() {
-        Poll.pause(isThrottled ? pause : Duration.ZERO);
+    private void pauseIfThrottled() throws InterruptedIOException {
+        Interrupts.run(() -> Poll.sleep(isThrottled ? pause : Duration.ZERO));
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("interrupted");
+        }
     }
 
     private static String unique() {

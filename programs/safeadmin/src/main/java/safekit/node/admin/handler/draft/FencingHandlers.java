@@ -1,6 +1,7 @@
 package safekit.node.admin.handler.draft;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import safekit.api.CommandFailed;
@@ -104,11 +105,14 @@ public record FencingHandlers(DaemonContext context) {
         }
     }
 
-    private static void query(FenceDevice device, String own, Call call) throws CommandFailed {
+    private static void query(FenceDevice device, String own, Call call)
+            throws InterruptedIOException, CommandFailed {
         String peer = device.node();
         FenceDevice.Power power;
         try {
             power = Interrupts.orFail("the fence agent", device::status);
+        } catch (InterruptedIOException interrupted) {
+            throw interrupted; // Not a failure of the device.
         } catch (IOException failed) {
             throw new CommandFailed(
                             Code.FAILED,
