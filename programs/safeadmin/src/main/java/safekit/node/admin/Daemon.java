@@ -152,7 +152,8 @@ final class Daemon implements ModuleSight, AutoCloseable {
             Launcher launcher, HeartbeatProxies proxies, Cleaner cleaner, Records records) {}
 
     /** What the members of the cluster need from the rest of this node. */
-    private record Here(Records records, MembershipPublisher sight, Runnable heard, String modules)
+    private record Here(
+            Records records, MembershipPublisher publisher, Runnable heard, String modules)
             implements ClusterMembers.Surroundings {
         @Override
         public void changed(CommandLogLine line) {
@@ -161,13 +162,13 @@ final class Daemon implements ModuleSight, AutoCloseable {
 
         @Override
         public void seen() {
-            sight.changed();
+            publisher.changed();
             heard.run();
         }
 
         @Override
         public Set<String> behind(String cluster) {
-            return sight.behind(cluster);
+            return publisher.behind(cluster);
         }
     }
 
@@ -180,12 +181,12 @@ final class Daemon implements ModuleSight, AutoCloseable {
         supervisor =
                 new Supervisor(
                         home, modules, parts.launcher(), proxies, parts.cleaner(), this::node);
-        MembershipPublisher sight = supervisor.settings().sight();
+        MembershipPublisher publisher = supervisor.settings().publisher();
         Path numbers = home.var().resolve("safeadmin.incarnation");
-        var here = new Here(records, sight, this::heardOfNodes, modulesDirectory().toString());
+        var here = new Here(records, publisher, this::heardOfNodes, modulesDirectory().toString());
         members = new ClusterMembers(() -> Incarnations.next(numbers), here);
-        moduleEvents = new ModuleEvents(home, events, sight::askNow);
-        sight.setListener(moduleEvents);
+        moduleEvents = new ModuleEvents(home, events, publisher::askNow);
+        publisher.setListener(moduleEvents);
         PeerNodes.Connector connector = (to, node) -> new NodeConnector(home, to).connect(node);
         peerEvents = new PeerNodes(events, connector, members::others, members::silent);
         cluster = new ClusterCommands(new ClusterFiles(home.cluster()), this::clusterChanged);
@@ -198,9 +199,9 @@ final class Daemon implements ModuleSight, AutoCloseable {
         var endings = new Endings(records);
         conditions =
                 new ModuleConditions(
-                        home, modules, sight, members::tellConditions, endings, problems);
+                        home, modules, publisher, members::tellConditions, endings, problems);
         problems.setListener(conditions::tell);
-        sight.of(members::sight, conditions::moduleChanged);
+        publisher.setListeners(members::sight, conditions::moduleChanged);
         states = new ModuleStates(supervisor);
         bootMark = new BootMark(home.var().resolve("safeadmin.boot"));
         bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart);
@@ -217,10 +218,10 @@ final class Daemon implements ModuleSight, AutoCloseable {
         listener = new LinkListener(this::answerHere);
         topology = new Topology(context);
         volumes = new VolumeWatch(home, modules, supervisor, bootStarts, proxies);
-        probe = new ModuleProbe(supervisor.questions(), conditions, supervisor.settings());
+        probe = new ModuleProbe(supervisor.calls(), conditions, supervisor.settings());
         var checker = new HealthChecker(home, modules, cluster, members, client::askText);
         health = new HealthMonitor(home, modules, cluster, members, probe, checker);
-        snmp = new SnmpExport(home, events, sight, dispatcher);
+        snmp = new SnmpExport(home, events, publisher, dispatcher);
         status = new StatusHandlers(context);
         notifications =
                 new Notifications(
@@ -254,7 +255,7 @@ final class Daemon implements ModuleSight, AutoCloseable {
                 bootStarts,
                 records,
                 new KnownNodes(modulesDirectory(), cluster, members, this::own),
-                new LocalModules(modules, conditions, supervisor.questions()),
+                new LocalModules(modules, conditions, supervisor.calls()),
                 client,
                 handlers,
                 problems);
@@ -296,7 +297,7 @@ final class Daemon implements ModuleSight, AutoCloseable {
         peerEvents.start();
         moduleEvents.adoptionDone();
         publish();
-        bootStarts.note(boot, bootMark.exists());
+        bootStarts.findPending(boot, bootMark.exists());
         maintenance.start(bootStarts, boot);
         bootMark.set();
         bootStarts.begin();
@@ -450,7 +451,7 @@ final class Daemon implements ModuleSight, AutoCloseable {
         if (supervisor.runs(module) && states.of(module).state() == ModuleState.WAIT) {
             Request again =
                     ModuleCommandCodec.request(ModuleCommand.by("safeadmin", Command.stopstart));
-            int _ = supervisor.questions().askWhenListening(module, again, _ -> {});
+            int _ = supervisor.calls().askWhenListening(module, again, _ -> {});
         }
     }
 

@@ -73,7 +73,7 @@ record FreezeHandlers(Mirrors mirrors) {
         try {
             return mirrors.services()
                     .supervisor()
-                    .questions()
+                    .calls()
                     .call(mirrors.home(call.module()).name(), words)
                     .accepted(call);
         } catch (IOException | CommandFailed e) {

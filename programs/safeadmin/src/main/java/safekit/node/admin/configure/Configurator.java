@@ -153,7 +153,7 @@ public final class Configurator {
             requireProtection(name, next, pair, false, reporter);
         }
         // A starting process reads the configuration, and could keep one that is then refused.
-        supervisor.questions().awaitProcess(name);
+        supervisor.calls().awaitProcess(name);
         if (supervisor.runs(name)) {
             applyWhileRunning(module, cluster, request, reporter);
         } else {
@@ -255,7 +255,7 @@ public final class Configurator {
     }
 
     private RunningModule running(String name, Reporter reporter) {
-        return new RunningModule(name, modules, supervisor.questions(), reporter);
+        return new RunningModule(name, modules, supervisor.calls(), reporter);
     }
 
     /** Warns of what still differs on the other nodes, and names the command that fixes it. */

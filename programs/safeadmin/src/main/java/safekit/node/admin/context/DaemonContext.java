@@ -59,7 +59,7 @@ public record DaemonContext(
 
     /** Sends requests to the module processes. */
     public ModuleCalls calls() {
-        return supervisor.questions();
+        return supervisor.calls();
     }
 
     /** Whether the module has a process. */
@@ -70,6 +70,6 @@ public record DaemonContext(
     /** Returns the output of a request to the module's process, or fails with its refusal. */
     public String askModule(Call call, String module, String... words)
             throws IOException, CommandFailed {
-        return supervisor.questions().call(module, words).accepted(call);
+        return supervisor.calls().call(module, words).accepted(call);
     }
 }

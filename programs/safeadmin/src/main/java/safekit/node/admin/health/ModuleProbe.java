@@ -17,12 +17,12 @@ import safekit.node.home.ModuleHome;
 public record ModuleProbe(ModuleCalls calls, ModuleConditions conditions, ModuleSettings settings) {
     /** The conditions of all modules, as of their last signs of life. Does not wait. */
     Map<String, Condition> lastKnown() {
-        return conditions.now(settings.sight().conditions());
+        return conditions.now(settings.publisher().conditions());
     }
 
     /** The condition at this moment; empty when the module's process does not answer. */
     Optional<Condition> condition(String module) {
-        if (!settings.sight().runs(module)) {
+        if (!settings.publisher().runs(module)) {
             return Optional.ofNullable(lastKnown().get(module));
         }
         try {
@@ -34,7 +34,7 @@ public record ModuleProbe(ModuleCalls calls, ModuleConditions conditions, Module
 
     /** The module's open problems that affect its application or its data. */
     List<Problem> seriousProblems(String module) {
-        return conditions.problems(settings.sight().conditions()).stream()
+        return conditions.problems(settings.publisher().conditions()).stream()
                 .filter(each -> each.module().equals(module))
                 .filter(each -> each.impact().isImmediate())
                 .toList();
@@ -42,7 +42,7 @@ public record ModuleProbe(ModuleCalls calls, ModuleConditions conditions, Module
 
     List<Problem> imageShortages(String module) {
         var codes = Set.of(ProblemCode.IMAGE_NEARLY_FULL, ProblemCode.IMAGE_EXCEEDS_VOLUME);
-        return conditions.problems(settings.sight().conditions()).stream()
+        return conditions.problems(settings.publisher().conditions()).stream()
                 .filter(each -> each.module().equals(module) && codes.contains(each.code()))
                 .toList();
     }

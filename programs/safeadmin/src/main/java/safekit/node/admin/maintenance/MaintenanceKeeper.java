@@ -358,7 +358,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
     }
 
     private Observation ask(String module, Directive directive) throws IOException, CommandFailed {
-        var reply = supervisor.questions().call(module, "maintenance", directive.print());
+        var reply = supervisor.calls().call(module, "maintenance", directive.print());
         String text = reply.output() + reply.errors();
         if (reply.code() != 0) {
             throw new CommandFailed(Code.FAILED, "the module's process answers: " + text.strip());

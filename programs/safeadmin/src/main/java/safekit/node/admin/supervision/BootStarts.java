@@ -61,7 +61,7 @@ public final class BootStarts {
      * @param marked whether the last safeadmin left a {@link BootMark}. The first version removed
      *     it at its end, and did not note which modules ran
      */
-    public synchronized void note(boolean newBoot, boolean marked) throws IOException {
+    public synchronized void findPending(boolean newBoot, boolean marked) throws IOException {
         for (String name : modules.configured()) {
             try {
                 ModuleHome module = modules.required(name);
@@ -111,7 +111,7 @@ public final class BootStarts {
         }
     }
 
-    /** Starts the modules that {@link #note} found. */
+    /** Starts the modules that {@link #findPending} found. */
     public synchronized void begin() {
         for (var entry : pending.entrySet()) {
             String name = entry.getKey();
@@ -135,7 +135,7 @@ public final class BootStarts {
     /** Called when somebody stops the module. After this it no longer starts by itself. */
     public synchronized void cancel(ModuleHome module) throws IOException {
         pending.remove(module.name());
-        supervisor.settings().sight().startCancelled(module.name());
+        supervisor.settings().publisher().startCancelled(module.name());
         Files.deleteIfExists(file(module));
     }
 
@@ -177,7 +177,7 @@ public final class BootStarts {
                     e instanceof CommandFailed failed && !failed.problem().cause().isEmpty()
                             ? failed.problem().cause()
                             : String.valueOf(e.getMessage());
-            supervisor.settings().sight().startRefused(name, reason);
+            supervisor.settings().publisher().startRefused(name, reason);
             LOG.log(ERROR, "module {0} does not start yet: {1}", name, e);
             Future<?> _ = scheduler.schedule(() -> start(name), RETRY_SECONDS, TimeUnit.SECONDS);
         }

@@ -47,8 +47,8 @@ final class LifeCheck implements AutoCloseable {
             throws IOException {
         this.name = module.name();
         this.socket = module.socket();
-        this.timeout = settings.patience(name);
-        this.publisher = settings.sight();
+        this.timeout = settings.hangTimeout(name);
+        this.publisher = settings.publisher();
         this.process = process;
         this.killProcess = kill;
     }

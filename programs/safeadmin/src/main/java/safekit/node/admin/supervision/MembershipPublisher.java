@@ -54,7 +54,7 @@ public final class MembershipPublisher {
      * @param source what to tell the process of a module, as in {@link #words}
      * @param changeListener is run when {@link #behind} may have changed
      */
-    public void of(Function<String, List<String>> source, Runnable changeListener) {
+    public void setListeners(Function<String, List<String>> source, Runnable changeListener) {
         words = source;
         onChange = changeListener;
     }

@@ -14,7 +14,7 @@ import safekit.node.setup.ModuleSetup;
 import safekit.node.store.UserSetting;
 
 /** Settings from a module's active configuration and administrators' switches. Thread-safe. */
-public record ModuleSettings(Modules modules, MembershipPublisher sight) {
+public record ModuleSettings(Modules modules, MembershipPublisher publisher) {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     /**
@@ -22,7 +22,7 @@ public record ModuleSettings(Modules modules, MembershipPublisher sight) {
      * that its addresses and mounts are gone before the failover
      * (docs/decisions/050-a-slow-disk-is-no-hang.md).
      */
-    public Duration patience(String name) throws IOException {
+    public Duration hangTimeout(String name) throws IOException {
         return timeout(name).dividedBy(2);
     }
 
@@ -48,7 +48,7 @@ public record ModuleSettings(Modules modules, MembershipPublisher sight) {
     }
 
     /** How long a module without valid heartbeats needs to detect an incompatible peer. */
-    public Duration doubt(String name) throws IOException {
+    public Duration peerDetectionTime(String name) throws IOException {
         Heart heart = heart(name);
         if (heart == null) {
             return Duration.ZERO;

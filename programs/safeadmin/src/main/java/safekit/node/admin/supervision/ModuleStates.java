@@ -49,7 +49,7 @@ public record ModuleStates(Supervisor supervisor) {
         Request request = Request.of("safeadmin", "pulse");
         int code;
         try {
-            code = supervisor.questions().ask(module, request, out -> text.append(out.text()));
+            code = supervisor.calls().ask(module, request, out -> text.append(out.text()));
         } catch (IOException notYet) {
             return null;
         }

@@ -52,7 +52,7 @@ public record Shutdown(Supervisor supervisor) {
     private boolean accepts(String module, Request request, Consumer<String> warnings) {
         try {
             Consumer<Output> sink = output -> warnings.accept(output.text().stripTrailing());
-            return supervisor.questions().ask(module, request, sink) == 0;
+            return supervisor.calls().ask(module, request, sink) == 0;
         } catch (IOException notListening) {
             return false;
         }

@@ -28,7 +28,7 @@ public final class Stops {
     }
 
     /** Records a stop request, which cancels the commands in {@link #awaitEnd}. */
-    public void ordered(String module) {
+    public void requested(String module) {
         stopRequests.merge(module, 1, Integer::sum);
     }
 

@@ -41,7 +41,7 @@ public final class Supervisor implements AutoCloseable {
 
     private final Home home;
     private final Modules modules;
-    private final ModuleCalls questions;
+    private final ModuleCalls calls;
     private final ModuleSettings settings;
     private final Launcher launcher;
     private final HeartbeatProxies proxies;
@@ -72,7 +72,7 @@ public final class Supervisor implements AutoCloseable {
         this.home = home;
         this.modules = modules;
         this.settings = new ModuleSettings(modules, new MembershipPublisher());
-        this.questions = new ModuleCalls(home, this::runs);
+        this.calls = new ModuleCalls(home, this::runs);
         this.launcher = launcher;
         this.proxies = proxies;
         this.cleaner = cleaner;
@@ -128,8 +128,8 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /** Sends requests to the module processes. */
-    public ModuleCalls questions() {
-        return questions;
+    public ModuleCalls calls() {
+        return calls;
     }
 
     /** The modules that a shutdown must stop: they run, are cleaned up after, or will restart. */
@@ -235,7 +235,7 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /** Kills the script that cleans up after the module, if one runs. */
-    public synchronized void hurry(String name) {
+    public synchronized void abortCleanup(String name) {
         if (cleaning.contains(name)) {
             cleaner.cutOff(name);
         }
@@ -323,7 +323,7 @@ public final class Supervisor implements AutoCloseable {
     public void updateHangTimeout(String name) throws IOException {
         LifeCheck check = lifeChecks.get(name);
         if (check != null) {
-            check.reconfigure(settings.patience(name));
+            check.reconfigure(settings.hangTimeout(name));
         }
     }
 

@@ -34,7 +34,7 @@ public final class ModuleConditions {
 
     private final Home home;
     private final Modules modules;
-    private final MembershipPublisher sight;
+    private final MembershipPublisher membership;
     private final BiConsumer<Map<String, String>, List<Problem>> publisher;
     private final Endings endings;
     private final ProblemBoard board;
@@ -48,14 +48,14 @@ public final class ModuleConditions {
     public ModuleConditions(
             Home home,
             Modules modules,
-            MembershipPublisher sight,
+            MembershipPublisher membership,
             BiConsumer<Map<String, String>, List<Problem>> publisher,
             Endings endings,
             ProblemBoard board) {
         this.board = board;
         this.home = home;
         this.modules = modules;
-        this.sight = sight;
+        this.membership = membership;
         this.publisher = publisher;
         this.endings = endings;
     }
@@ -63,7 +63,7 @@ public final class ModuleConditions {
     /** Tells the other nodes the present conditions. */
     public synchronized void tell() {
         var words = new TreeMap<String, String>();
-        Map<String, String> running = sight.conditions();
+        Map<String, String> running = membership.conditions();
         now(running).forEach((module, each) -> words.put(module, each.print()));
         publisher.accept(words, problems(running));
     }
@@ -76,7 +76,7 @@ public final class ModuleConditions {
 
     /** What stands in for the answer of a process that has not answered in time. */
     public String unanswered(String module) {
-        return sight.unanswered(module);
+        return membership.unanswered(module);
     }
 
     /** Looks for problems now, and waits a limited time for the result. */
@@ -123,12 +123,12 @@ public final class ModuleConditions {
     }
 
     private Condition of(String module, String words) {
-        if (sight.runs(module)) {
+        if (membership.runs(module)) {
             stopped.remove(module);
             Condition reported = Condition.parse(words.lines().findFirst().orElse(""));
             return reported == null ? StaleState.UNREPORTED : reported;
         }
-        String refusal = sight.startRefusal(module);
+        String refusal = membership.startRefusal(module);
         if (refusal != null) {
             return Condition.startRefused(copy(home.module(module)), refusal);
         }

@@ -113,7 +113,7 @@ public final class LocalClusterChange {
                 move(module, reporter);
             }
         }
-        supervisor.settings().sight().changed();
+        supervisor.settings().publisher().changed();
     }
 
     private static void refuseStops(Options options, Map<String, String> stopped)
@@ -132,7 +132,7 @@ public final class LocalClusterChange {
         int code;
         try {
             Request request = Request.of("safeadmin", "cluster");
-            code = supervisor.questions().ask(module, request, out -> reason.append(out.text()));
+            code = supervisor.calls().ask(module, request, out -> reason.append(out.text()));
         } catch (IOException notListeningYet) {
             code = 0; // The module is told again with each pulse.
         }
@@ -151,12 +151,12 @@ public final class LocalClusterChange {
     }
 
     private void stop(String module, String why) throws IOException {
-        supervisor.questions().awaitProcess(module);
+        supervisor.calls().awaitProcess(module);
         if (!supervisor.runs(module)) {
             return;
         }
         Request order = ModuleCommandCodec.request(ModuleCommand.by("safeadmin", Command.stop));
-        supervisor.questions().ask(module, Request.of("safeadmin", "printe", why), _ -> {});
-        supervisor.questions().ask(module, order, _ -> {});
+        supervisor.calls().ask(module, Request.of("safeadmin", "printe", why), _ -> {});
+        supervisor.calls().ask(module, order, _ -> {});
     }
 }

@@ -80,7 +80,7 @@ public record CleanHandlers(DaemonContext context) {
 
     private void kill(ModuleHome module, Call call) throws IOException, CommandFailed {
         String name = module.name();
-        context.stops().ordered(name);
+        context.stops().requested(name);
         StartMark.of(module).clear();
         context.boots().cancel(module);
         if (context.supervisor().isStopped(name)) {

@@ -40,7 +40,7 @@ record StartDecision(DaemonContext context, String module, long mark, Call call)
      */
     void await(Command command) throws IOException, CommandFailed {
         Duration timeout = context.settings().timeout(module);
-        Duration toAnswer = ANSWER_TIMEOUT.plus(context.settings().doubt(module));
+        Duration toAnswer = ANSWER_TIMEOUT.plus(context.settings().peerDetectionTime(module));
         Deadline started = Deadline.after(START_TIMEOUT);
         long asked = 0;
         while (!call.isAbandoned()) {

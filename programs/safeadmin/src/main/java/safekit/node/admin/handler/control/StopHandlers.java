@@ -28,7 +28,7 @@ public record StopHandlers(DaemonContext context) {
     private void stop(Call call) throws IOException, CommandFailed {
         ModuleHome module = context.installed(call);
         String name = module.name();
-        context.stops().ordered(name);
+        context.stops().requested(name);
         if (!call.isAutomatic()) {
             StartMark.of(module).clear();
         }
@@ -58,18 +58,18 @@ public record StopHandlers(DaemonContext context) {
     private void forceStop(Call call) throws IOException, CommandFailed {
         ModuleHome module = context.installed(call);
         String name = module.name();
-        context.stops().ordered(name);
+        context.stops().requested(name);
         StartMark.of(module).clear();
         context.boots().cancel(module);
         if (context.supervisor().isStopped(name)) {
-            context.supervisor().hurry(name);
+            context.supervisor().abortCleanup(name);
             return;
         }
         SupervisedProcess process = context.supervisor().process(name);
         if (process != null) {
             process.preventRestart(true);
         }
-        Duration timeout = context.settings().patience(name);
+        Duration timeout = context.settings().hangTimeout(name);
         Request request =
                 ModuleCommandCodec.request(ModuleCommands.order(Command.forcestop, false, call));
         Thread asking = Threads.start("forcestop of " + name, () -> askToStop(name, request));
@@ -90,7 +90,7 @@ public record StopHandlers(DaemonContext context) {
 
     private void shutdown(Call call) throws IOException {
         context.boots().cancelAll();
-        context.modules().configured().forEach(context.stops()::ordered);
+        context.modules().configured().forEach(context.stops()::requested);
         new Shutdown(context.supervisor()).stopAll(call.author(), call::warn);
     }
 }

@@ -106,7 +106,7 @@ final class Transition {
     }
 
     private CommandFailed stuck(DisplayState state) {
-        String report = context.settings().sight().conditions().getOrDefault(module, "");
+        String report = context.settings().publisher().conditions().getOrDefault(module, "");
         Condition condition = Condition.parse(report.lines().findFirst().orElse(""));
         String rule = condition == null ? "" : condition.rule();
         return new CommandFailed(Code.TIMEOUT, "the module %s is still %s".formatted(module, state))

@@ -44,7 +44,7 @@ public record MetricsHandlers(
         var samples = new Samples();
         samples.add(Metric.BUILD_INFO, 1, ProductVersion.running());
         samples.addFlag(Metric.NODE_DRAINED, drain.isSet());
-        Map<String, String> reports = context.settings().sight().conditions();
+        Map<String, String> reports = context.settings().publisher().conditions();
         Member own = context.local().asMember("", reports);
         StatusMetrics.collect(status.lastKnown(own), samples);
         for (Member.ConfiguredModule module : own.modules()) {
@@ -81,7 +81,7 @@ public record MetricsHandlers(
         String name = module.module();
         Condition condition = module.condition();
         if (condition != null && condition.end() == Condition.End.RUNS) {
-            boolean hangs = context.settings().sight().hangs(name);
+            boolean hangs = context.settings().publisher().hangs(name);
             if (hangs || hasReported) {
                 samples.addFlag(Metric.MODULE_RESPONDING, !hangs, name);
             }

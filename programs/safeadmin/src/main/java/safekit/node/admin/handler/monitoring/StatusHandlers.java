@@ -117,7 +117,7 @@ public final class StatusHandlers {
 
     /** The status from what safeadmin has already received, so nothing that hangs delays it. */
     public Verdict lastKnown() throws IOException, CommandFailed {
-        return lastKnown(context.local().asMember("", context.settings().sight().conditions()));
+        return lastKnown(context.local().asMember("", context.settings().publisher().conditions()));
     }
 
     /** Keeps the dates of the problems current while nobody asks for the status. */
