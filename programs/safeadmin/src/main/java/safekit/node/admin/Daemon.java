@@ -5,9 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +27,6 @@ import safekit.node.admin.arbiter.Buckets;
 import safekit.node.admin.backup.BackupHandlers;
 import safekit.node.admin.configure.Configurator;
 import safekit.node.admin.configure.InstallLock;
-import safekit.node.admin.configure.Services;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.delivery.DeliveryReceiver;
 import safekit.node.admin.delivery.MissedConfigurations;
@@ -111,6 +108,7 @@ final class Daemon implements ModuleSight, AutoCloseable {
     private volatile boolean adopted;
 
     private final NodeClient client;
+    private final DaemonContext context;
     private final Configurator configurator;
     private final DeliveryReceiver receiver;
     private final MissedConfigurations missed;
@@ -179,8 +177,7 @@ final class Daemon implements ModuleSight, AutoCloseable {
         HeartbeatProxies proxies = parts.proxies();
         modules = new Modules(home);
         supervisor =
-                new Supervisor(
-                        home, modules, parts.launcher(), proxies, parts.cleaner(), this::node);
+                new Supervisor(modules, parts.launcher(), proxies, parts.cleaner(), this::node);
         MembershipPublisher publisher = supervisor.settings().publisher();
         Path numbers = home.var().resolve("safeadmin.incarnation");
         var here = new Here(records, publisher, this::heardOfNodes, modulesDirectory().toString());
@@ -190,8 +187,8 @@ final class Daemon implements ModuleSight, AutoCloseable {
         PeerNodes.Connector connector = (to, node) -> new NodeConnector(home, to).connect(node);
         peerEvents = new PeerNodes(events, connector, members::others, members::silent);
         cluster = new ClusterCommands(new ClusterFiles(home.cluster()), this::clusterChanged);
-        pairs = new MirrorPairs(home, modules, cluster, members, this::pairsChanged);
-        maintenance = new MaintenanceKeeper(home, modules, supervisor, members, problems);
+        pairs = new MirrorPairs(modules, cluster, members, this::pairsChanged);
+        maintenance = new MaintenanceKeeper(modules, supervisor, members, problems);
         client = new NodeClient(home, cluster, this::answerHere);
         var jobs = new Jobs(events::publish);
         var forwarder = new NodeForwarder(client);
@@ -199,44 +196,42 @@ final class Daemon implements ModuleSight, AutoCloseable {
         var endings = new Endings(records);
         conditions =
                 new ModuleConditions(
-                        home, modules, publisher, members::tellConditions, endings, problems);
+                        modules, publisher, members::tellConditions, endings, problems);
         problems.setListener(conditions::tell);
         publisher.setListeners(members::sight, conditions::moduleChanged);
         states = new ModuleStates(supervisor);
         bootMark = new BootMark(home.var().resolve("safeadmin.boot"));
         bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart);
 
-        DaemonContext context = context(records);
-        Services services = services(context);
+        context = context(records);
         web = new WebParts(context, dispatcher, events);
         buckets = new Buckets(home, web.entries());
         var lock = new InstallLock();
-        configurator = new Configurator(services, lock);
-        receiver = new DeliveryReceiver(services, configurator, members);
+        configurator = new Configurator(context, lock);
+        receiver = new DeliveryReceiver(context, configurator);
         missed = new MissedConfigurations(client, members, receiver);
-        backups = new BackupHandlers(services, web.entries(), handlers, client);
+        backups = new BackupHandlers(context, web.entries());
         listener = new LinkListener(this::answerHere);
         topology = new Topology(context);
-        volumes = new VolumeWatch(home, modules, supervisor, bootStarts, proxies);
+        volumes = new VolumeWatch(modules, supervisor, bootStarts, proxies);
         probe = new ModuleProbe(supervisor.calls(), conditions, supervisor.settings());
-        var checker = new HealthChecker(home, modules, cluster, members, client::askText);
-        health = new HealthMonitor(home, modules, cluster, members, probe, checker);
+        health = new HealthMonitor(context, probe);
         snmp = new SnmpExport(home, events, publisher, dispatcher);
         status = new StatusHandlers(context);
         notifications =
                 new Notifications(
                         context, web.entries(), status::lastKnown, web.settings()::consoleUrl);
-        watchdogs = new Watchdogs(home, modules, supervisor::wanted, problems);
+        watchdogs = new Watchdogs(modules, supervisor::wanted, problems);
         drills = new DrillHandlers(context);
 
         var setup = new HandlerSetup(context, handlers);
-        setup.configuration(services, lock, configurator, receiver);
+        setup.configuration(lock, configurator, receiver);
         setup.monitoring(status, events, web);
         setup.control(maintenance);
         setup.data();
         setup.cluster(topology, listener, buckets);
-        var facts = new LocalFacts(home, modules, cluster, probe);
-        new HealthHandlers(modules, facts, checker).register(handlers);
+        var facts = new LocalFacts(context, probe);
+        new HealthHandlers(modules, facts, new HealthChecker(context)).register(handlers);
         new MetricsHandlers(context, status, events, health, maintenance.drain())
                 .register(handlers);
         new JobHandlers(jobs).register(handlers);
@@ -258,19 +253,8 @@ final class Daemon implements ModuleSight, AutoCloseable {
                 new LocalModules(modules, conditions, supervisor.calls()),
                 client,
                 handlers,
-                problems);
-    }
-
-    private Services services(DaemonContext context) {
-        return new Services(
-                home,
-                modules,
-                cluster,
-                supervisor,
-                context.stops(),
+                problems,
                 pairs,
-                context.nodes(),
-                this::idsElsewhere,
                 this::publish);
     }
 
@@ -306,7 +290,7 @@ final class Daemon implements ModuleSight, AutoCloseable {
                 "the host names", () -> ClusterChecks.unresolvedNames(cluster.current()));
         topology.recover();
         health.register(problems);
-        var bypasses = new BypassMonitor(modules, cluster, members, probe, client::askText);
+        var bypasses = new BypassMonitor(context, probe);
         problems.addSource("for writes that bypass replication", bypasses);
         problems.addSource("for shared storage", new UnfencedStorage(modules)::problems);
         drills.start();
@@ -400,15 +384,6 @@ final class Daemon implements ModuleSight, AutoCloseable {
         if (applied != null) {
             publish();
         }
-    }
-
-    private Map<String, Integer> idsElsewhere() {
-        Map<String, Integer> ids = new TreeMap<>();
-        for (MemberTable table : members.others()) {
-            ids.putAll(table.installed());
-            table.modules().forEach(module -> ids.put(module.name(), module.id()));
-        }
-        return ids;
     }
 
     private void heardOfNodes() {

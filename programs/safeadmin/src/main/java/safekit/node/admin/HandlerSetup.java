@@ -6,7 +6,6 @@ import safekit.node.admin.arbiter.LockStore;
 import safekit.node.admin.configure.Configurator;
 import safekit.node.admin.configure.InstallLock;
 import safekit.node.admin.configure.Installer;
-import safekit.node.admin.configure.Services;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.delivery.ArbiterChange;
 import safekit.node.admin.delivery.DeliveryReceiver;
@@ -60,7 +59,10 @@ import safekit.node.admin.support.SupportHandlers;
 import safekit.node.admin.topology.LocalClusterChange;
 import safekit.node.admin.topology.Topology;
 
-/** Creates and registers the handlers that have nothing to start or to close. */
+/**
+ * Creates and registers the handlers that have nothing to start or to close. An operation's guards
+ * and preconditions run in registration order, so that order decides which refusal a user sees.
+ */
 record HandlerSetup(DaemonContext context, Handlers handlers) {
     void monitoring(StatusHandlers status, EventBus events, WebParts web) {
         Modules modules = context.modules();
@@ -76,8 +78,7 @@ record HandlerSetup(DaemonContext context, Handlers handlers) {
         new SupportHandlers(context.home()).register(handlers);
         new EventHandlers(events, modules).register(handlers);
         new HistoryHandlers(modules).register(handlers);
-        new TimelineHandlers(modules, context.cluster(), context.nodes(), context.client()::askText)
-                .register(handlers);
+        new TimelineHandlers(context).register(handlers);
     }
 
     void control(MaintenanceKeeper maintenance) {
@@ -105,17 +106,13 @@ record HandlerSetup(DaemonContext context, Handlers handlers) {
         new LockStore(context.home().arbiter()).register(handlers, context.board());
     }
 
-    void configuration(
-            Services services,
-            InstallLock lock,
-            Configurator configurator,
-            DeliveryReceiver receiver) {
-        var installer = new Installer(services, lock, configurator);
+    void configuration(InstallLock lock, Configurator configurator, DeliveryReceiver receiver) {
+        var installer = new Installer(context, lock, configurator);
         new InstallHandlers(context, installer, receiver).register(handlers);
         new ConfigHandlers(context.home(), configurator, installer, receiver).register(handlers);
         new FileHandlers(context, installer, receiver).register(handlers);
         new DeliveryHandlers(context, receiver).register(handlers);
-        new ModuleDraftHandlers(context, services).register(handlers);
+        new ModuleDraftHandlers(context).register(handlers);
         new FencingHandlers(context).register(handlers);
         handlers.add(ArbiterOperations.PROTECTION, call -> configurator.protection(call.module()));
     }

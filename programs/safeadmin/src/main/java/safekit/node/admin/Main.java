@@ -93,7 +93,7 @@ public final class Main {
     }
 
     private static Daemon.Parts parts(Home home) {
-        var stopped = new StoppedModules(home, new Modules(home), Main::anchorHolds);
+        var stopped = new StoppedModules(new Modules(home), Main::anchorHolds);
         return new Daemon.Parts(Launcher.java(), stopped, stopped, new StoredRecords(home));
     }
 

@@ -41,7 +41,7 @@ final class WebParts implements AutoCloseable {
                         home, new Peers.Linked(cluster, context.members(), context.client()));
         accounts = new Accounts(home, entries);
         certificates = new Certificates(home, cluster, entries);
-        settings = new WebSettingsSource(home, cluster, accounts, certificates);
+        settings = new WebSettingsSource(cluster, accounts, certificates);
         service = new WebService(home, settings, presence);
         var server = new WebGateway.Service(settings::current, presence::announce);
         gateway =

@@ -18,8 +18,7 @@ import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
 import safekit.core.replication.backup.RepositoryState;
 import safekit.node.admin.arbiter.BucketArguments;
-import safekit.node.admin.configure.Services;
-import safekit.node.admin.link.NodeClient;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.web.account.SharedEntries;
@@ -38,9 +37,9 @@ public final class BackupHandlers {
     private final ScheduledBackups scheduled;
     private final RestoreMarks restores;
 
-    public BackupHandlers(
-            Services services, SharedEntries entries, Handlers handlers, NodeClient client) {
-        mirrors = new Mirrors(services, client);
+    public BackupHandlers(DaemonContext context, SharedEntries entries) {
+        Handlers handlers = context.handlers();
+        mirrors = new Mirrors(context);
         store = new BackupStore(entries);
         scheduled = new ScheduledBackups(mirrors, store);
         var freeze = new FreezeHandlers(mirrors);

@@ -71,8 +71,7 @@ record FreezeHandlers(Mirrors mirrors) {
 
     private String ask(Call call, String failure, String... words) throws CommandFailed {
         try {
-            return mirrors.services()
-                    .supervisor()
+            return mirrors.context()
                     .calls()
                     .call(mirrors.home(call.module()).name(), words)
                     .accepted(call);

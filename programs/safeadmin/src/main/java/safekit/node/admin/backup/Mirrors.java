@@ -13,17 +13,15 @@ import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
-import safekit.node.admin.configure.Services;
-import safekit.node.admin.link.NodeClient;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
-import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.PairFile;
 
 /** What the backup commands need to know about a module and its nodes. */
-record Mirrors(Services services, NodeClient client) {
+record Mirrors(DaemonContext context) {
     ModuleHome home(String module) throws IOException, CommandFailed {
-        return services.modules().requiredActive(module);
+        return context.modules().requiredActive(module);
     }
 
     /** Symbolic links are resolved, because a backup program would store only the link. */
@@ -36,7 +34,7 @@ record Mirrors(Services services, NodeClient client) {
     }
 
     Rfs replication(String module) throws IOException, CommandFailed {
-        ModuleConfig config = services.modules().active(home(module).name());
+        ModuleConfig config = context.modules().active(home(module).name());
         if (config == null || config.directories().isEmpty()) {
             throw new CommandFailed(
                     Code.UNSUPPORTED, module + " has no replicated directories to back up");
@@ -45,7 +43,7 @@ record Mirrors(Services services, NodeClient client) {
     }
 
     DisplayState state(String module) throws IOException {
-        return new ModuleStates(services.supervisor()).of(module);
+        return context.states().of(module);
     }
 
     static boolean isSecondary(DisplayState state) {
@@ -67,7 +65,7 @@ record Mirrors(Services services, NodeClient client) {
     }
 
     String ownNode() throws CommandFailed {
-        return services.cluster().required().ownNode();
+        return context.cluster().required().ownNode();
     }
 
     String peer(String module) throws IOException, CommandFailed {
@@ -85,6 +83,6 @@ record Mirrors(Services services, NodeClient client) {
     /** Runs an operation for the call's module on the other node, and returns its output. */
     String askPeer(Operation<?> operation, Call call) throws IOException, CommandFailed {
         var request = call.request(operation.arguments().with(Common.MODULE, call.module()));
-        return client.sessions(call).call(peer(call.module()), request).strip();
+        return context.client().sessions(call).call(peer(call.module()), request).strip();
     }
 }

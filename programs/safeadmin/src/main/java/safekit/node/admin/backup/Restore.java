@@ -242,7 +242,7 @@ final class Restore {
                 marks.oweStart(module);
                 onReachableNodes(ControlOperations.MODULE_STOP, ModuleState.STOP, call);
             }
-            ResyncHandlers.invalidateLogs(mirrors.services().supervisor(), mirrors.home(module));
+            new ResyncHandlers(mirrors.context()).invalidateLogs(mirrors.home(module));
             files(call).protect();
             if (earlier == null) {
                 files(call).keep(work);

@@ -89,7 +89,7 @@ record RestoreFiles(Mirrors mirrors, Call call) {
 
     private String run(String action, Path work, List<String> arguments)
             throws IOException, CommandFailed {
-        Path script = mirrors.services().home().bin().resolve("backup-restore");
+        Path script = mirrors.context().home().bin().resolve("backup-restore");
         var command = new ArrayList<>(List.of(script.toString(), action, work.toString()));
         command.addAll(arguments);
         return new Programs(work, Map.of(), call)

@@ -48,7 +48,7 @@ final class RestoreMarks implements ProblemBoard.Source {
     /** Lets modules start whose restore ended with the last safeadmin, before it changed a file. */
     void releaseUnchanged() {
         try {
-            for (String module : mirrors.services().modules().configured()) {
+            for (String module : mirrors.context().modules().configured()) {
                 if (replacement(module) == null && Files.exists(file(module))) {
                     Files.delete(file(module));
                 }
@@ -78,7 +78,7 @@ final class RestoreMarks implements ProblemBoard.Source {
     /** If a crash brought the file back, the next restore would not keep the current data. */
     void allowStart(String module) throws IOException {
         Files.deleteIfExists(file(module));
-        DurableFile.syncDirectory(mirrors.services().home().module(module).userVar());
+        DurableFile.syncDirectory(mirrors.context().home().module(module).userVar());
     }
 
     @Nullable Replacement replacement(String module) throws IOException {
@@ -103,14 +103,14 @@ final class RestoreMarks implements ProblemBoard.Source {
     }
 
     private Path file(String module) {
-        return mirrors.services().home().module(module).restoring();
+        return mirrors.context().home().module(module).restoring();
     }
 
     @Override
     public synchronized List<Problem> find() throws IOException {
         var problems = new ArrayList<Problem>();
-        Cluster cluster = mirrors.services().cluster().current();
-        for (String module : mirrors.services().modules().configured()) {
+        Cluster cluster = mirrors.context().cluster().current();
+        for (String module : mirrors.context().modules().configured()) {
             if (cluster != null && !inProgress.contains(module)) {
                 problems.addAll(inspect(module, cluster.ownNode()));
             }

@@ -60,7 +60,7 @@ final class ScheduledBackups implements ProblemBoard.Source {
     @Override
     public List<Problem> find() throws IOException {
         var problems = new ArrayList<Problem>();
-        Cluster cluster = mirrors.services().cluster().current();
+        Cluster cluster = mirrors.context().cluster().current();
         for (String module : store.modules()) {
             BackupStore.Settings settings = store.find(module);
             if (settings == null || cluster == null) {
@@ -109,7 +109,7 @@ final class ScheduledBackups implements ProblemBoard.Source {
 
     private void runJob(String module) {
         var backup = BackupOperations.NOW.arguments().with(Common.MODULE, module);
-        try (NodeSession session = mirrors.client().local(NodeClient.ROOT)) {
+        try (NodeSession session = mirrors.context().client().local(NodeClient.ROOT)) {
             session.call(NodeClient.request(backup.with(Common.USER, "safekit:schedule")));
         } catch (IOException | CommandFailed e) {
             LOG.log(System.Logger.Level.WARNING, "backup of {0}: {1}", module, e.getMessage());

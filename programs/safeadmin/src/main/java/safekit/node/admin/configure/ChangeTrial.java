@@ -25,8 +25,8 @@ import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Text;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.net.AddressProbe;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.ModuleContexts;
-import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.cluster.OwnNode;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;
@@ -46,22 +46,22 @@ public final class ChangeTrial {
     /** Shorter than another node waits for the result. */
     private static final int CHECKER_SECONDS = 10;
 
-    private final Services services;
+    private final DaemonContext context;
     private final String module;
     private final ConfigChange change;
     private final Risks risks;
 
     public ChangeTrial(
-            Services services,
+            DaemonContext context,
             String module,
             ModuleConfig next,
             boolean changesStartScripts,
             Language language)
             throws IOException, CommandFailed {
-        this.services = services;
+        this.context = context;
         this.module = module;
-        change = new ConfigChange(services.modules().readable(module), next, changesStartScripts);
-        risks = new Risks("userconfig.xml", services.cluster().required().ownNode(), language);
+        change = new ConfigChange(context.modules().readable(module), next, changesStartScripts);
+        risks = new Risks("userconfig.xml", context.cluster().required().ownNode(), language);
     }
 
     /** Whether the start scripts in this directory differ from the active ones. */
@@ -82,7 +82,7 @@ public final class ChangeTrial {
         for (ConfigChange.Service service : change.newServices()) {
             String owner =
                     service.managed()
-                            ? ModuleContexts.ownerOf(services.modules(), service.name(), module)
+                            ? ModuleContexts.ownerOf(context.modules(), service.name(), module)
                             : null;
             if (owner != null) {
                 findings.add(risks.ownedService(service, owner));
@@ -117,7 +117,7 @@ public final class ChangeTrial {
 
     /** The same module may be using the address on another node. */
     private boolean isConfiguredElsewhere(AddressConfig address) {
-        return services.nodes().othersHaveAddress(module, address.address().host());
+        return context.nodes().othersHaveAddress(module, address.address().host());
     }
 
     /** The machine that has the address; null if there is none, or the network cannot be asked. */
@@ -157,8 +157,7 @@ public final class ChangeTrial {
      * @param scripts the directory of the module's next scripts; null if they are on another node
      */
     public List<Finding> checkers(@Nullable Path scripts) throws IOException {
-        List<Checker> checkers =
-                change.checkersToTry(new ModuleStates(services.supervisor()).of(module).state());
+        List<Checker> checkers = change.checkersToTry(context.states().of(module).state());
         var answers = checkers.stream().map(each -> start(each, scripts)).toList();
         var findings = new ArrayList<Finding>();
         for (int index = 0; index < checkers.size(); index++) {
@@ -174,7 +173,7 @@ public final class ChangeTrial {
         Probe probe =
                 checker instanceof Checker.Custom custom
                         ? () -> canRun(custom, scripts) ? Probe.UP : Probe.DOWN
-                        : Probe.of(checker, services.home().authorities());
+                        : Probe.of(checker, context.home().authorities());
         return Threads.supply("trial of " + checker.resource(), probe::result)
                 .completeOnTimeout(
                         Probe.Answer.down(Text.of("timeout")), CHECKER_SECONDS, TimeUnit.SECONDS);

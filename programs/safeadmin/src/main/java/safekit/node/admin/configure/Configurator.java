@@ -19,6 +19,7 @@ import safekit.core.diagnostics.problem.Language;
 import safekit.core.ha.farm.MemberTable;
 import safekit.core.ha.protection.Protection;
 import safekit.node.address.VirtualAddresses;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.FreedDirectories;
 import safekit.node.admin.install.History;
@@ -39,18 +40,18 @@ import safekit.node.store.UserSetting;
  * modules can be configured meanwhile. Thread-safe.
  */
 public final class Configurator {
-    private final Services services;
+    private final DaemonContext context;
     private final InstallLock lock;
     private final Modules modules;
     private final Supervisor supervisor;
     private final Configuration configuration;
 
-    public Configurator(Services services, InstallLock lock) {
-        this.services = services;
+    public Configurator(DaemonContext context, InstallLock lock) {
+        this.context = context;
         this.lock = lock;
-        modules = services.modules();
-        supervisor = services.supervisor();
-        configuration = new Configuration(services.home(), modules);
+        modules = context.modules();
+        supervisor = context.supervisor();
+        configuration = new Configuration(modules);
     }
 
     /** Rolls back what a crash of safeadmin has interrupted. */
@@ -61,7 +62,7 @@ public final class Configurator {
     /** Checks the edited configuration and returns it. Changes nothing. */
     public ModuleConfig check(String name, Map<String, String> environment, Reporter reporter)
             throws IOException, CommandFailed {
-        return configuration.confcheck(name, services.cluster().required(), environment, reporter);
+        return configuration.confcheck(name, context.cluster().required(), environment, reporter);
     }
 
     /** Fails if the module is running and could not apply this configuration without a stop. */
@@ -81,7 +82,7 @@ public final class Configurator {
         ModuleHome module = modules.required(name);
         Path scripts = module.current().resolve("bin");
         boolean changesStart = ChangeTrial.changesStartScripts(module, scripts);
-        var trial = new ChangeTrial(services, name, next, changesStart, Language.ENGLISH);
+        var trial = new ChangeTrial(context, name, next, changesStart, Language.ENGLISH);
         var findings = new ArrayList<>(trial.servicesAndAddresses());
         findings.addAll(trial.checkers(scripts));
         findings.forEach(each -> reporter.warn(each.text()));
@@ -108,14 +109,14 @@ public final class Configurator {
             String name, ModuleConfig next, List<String> pair, boolean onBoth, Reporter reporter)
             throws IOException, CommandFailed {
         List<String> protectedOn =
-                services.nodes().tables().stream()
+                context.nodes().tables().stream()
                         .filter(table -> isProtected(table, name))
                         .map(table -> table.confinfo().node())
                         .toList();
         var change =
                 new ProtectionCheck.Change(
                         name, modules.readable(name), next, pair, onBoth, protectedOn);
-        new ProtectionCheck(services.home(), services.cluster().required()).check(change, reporter);
+        new ProtectionCheck(context.home(), context.cluster().required()).check(change, reporter);
     }
 
     private static boolean isProtected(MemberTable table, String module) {
@@ -126,7 +127,7 @@ public final class Configurator {
 
     /** Answers the other node, which is about to change the module's protection. */
     public ModuleProtection protection(String name) throws IOException, CommandFailed {
-        ModuleHome module = services.home().module(Modules.valid(name));
+        ModuleHome module = context.home().module(Modules.valid(name));
         return new ModuleProtection(
                 ProtectionCheck.describe(modules.readable(name)),
                 ProtectionCheck.describe(Configuration.readable(module, Map.of())));
@@ -136,14 +137,14 @@ public final class Configurator {
     public void configure(ConfigRequest request, Reporter reporter)
             throws IOException, CommandFailed {
         String name = request.module();
-        services.stops().awaitEnd(name, "config", reporter);
+        context.stops().awaitEnd(name, "config", reporter);
         lock.run(name, reporter, () -> apply(request, reporter));
     }
 
     private void apply(ConfigRequest request, Reporter reporter) throws IOException, CommandFailed {
         String name = request.module();
         ModuleHome module = modules.required(name);
-        Cluster cluster = services.cluster().required();
+        Cluster cluster = context.cluster().required();
         ModuleConfig next = Configuration.readable(module, request.environment());
         // A delivery has checked this already, and its rollback must not be refused.
         if (next != null && !request.isDelivery()) {
@@ -159,7 +160,7 @@ public final class Configurator {
         } else {
             supervisor.whileStopped(
                     name, () -> applyWhileStopped(module, cluster, request, reporter));
-            services.publish().run();
+            context.publish().run();
             Firewall.open(module, reporter);
         }
         if (!request.isDelivery()) {
@@ -174,10 +175,10 @@ public final class Configurator {
         String peer = request.peer();
         if (peer != null) {
             // A running pair must stay together, so only a module without a peer can get one.
-            if (services.pairs().obstacle(name) == null) {
+            if (context.pairs().obstacle(name) == null) {
                 throw RunningModule.refusal(name, "is running and keeps its other node");
             }
-            services.pairs().name(module, peer);
+            context.pairs().name(module, peer);
         }
         RunningModule process = running(name, reporter);
         var switches = new ArrayList<String>();
@@ -189,7 +190,7 @@ public final class Configurator {
                 });
         supervisor.updateHangTimeout(name);
         supervisor.settings().bootConfigured(module);
-        services.publish().run();
+        context.publish().run();
         Firewall.open(module, reporter);
         process.reset(switches, supervisor.settings().failover(module));
     }
@@ -200,9 +201,9 @@ public final class Configurator {
         String name = module.name();
         String peer = request.peer();
         if (peer != null) {
-            services.pairs().name(module, peer);
+            context.pairs().name(module, peer);
         }
-        new IdAdoption(services).adopt(request, reporter);
+        new IdAdoption(context).adopt(request, reporter);
         ModuleConfig previous = previous(module);
         List<Path> before = FreedDirectories.of(previous);
         activate(module, cluster, request, null, reporter);
@@ -240,7 +241,7 @@ public final class Configurator {
                         ? _ -> {}
                         : next -> tryChange(name, next, request.isStrict(), reporter);
         configuration.config(name, cluster, request.environment(), process, review, reporter);
-        new History(services.home()).keep(module, request.author());
+        new History(context.home()).keep(module, request.author());
     }
 
     /** Their values describe the previous configuration. The next run sets those that apply. */
@@ -262,7 +263,7 @@ public final class Configurator {
     private void reportDifferences(ModuleHome module, Reporter reporter)
             throws IOException, CommandFailed {
         String name = module.name();
-        List<Difference> differences = services.nodes().differences(name);
+        List<Difference> differences = context.nodes().differences(name);
         differences.forEach(each -> reporter.warn(each.text()));
         if (!differences.isEmpty()) {
             List<String> pair = PairFile.read(module).nodes();
@@ -270,7 +271,7 @@ public final class Configurator {
                     "All its nodes get what this one has by: safekit -H %s -E %s"
                             .formatted(pair.isEmpty() ? "\"*\"" : String.join(",", pair), name));
         }
-        String obstacle = services.pairs().obstacle(name);
+        String obstacle = context.pairs().obstacle(name);
         if (obstacle != null) {
             reporter.warn("%s cannot start yet: %s".formatted(name, obstacle));
         }
@@ -279,7 +280,7 @@ public final class Configurator {
     /** The command that applies a module's edited files on all nodes that have the module. */
     public String applyCommand(ModuleHome module) throws IOException, CommandFailed {
         List<String> all =
-                services.cluster().current() == null ? List.of() : services.nodes().of(module);
+                context.cluster().current() == null ? List.of() : context.nodes().of(module);
         return all.size() < 2
                 ? "safekit config -m " + module.name()
                 : "safekit -H %s -E %s".formatted(String.join(",", all), module.name());
@@ -287,7 +288,7 @@ public final class Configurator {
 
     /** Removes the active configuration of a stopped module. */
     public void deconfigure(String name, Reporter reporter) throws IOException, CommandFailed {
-        services.stops().awaitEnd(name, "deconfig", reporter);
+        context.stops().awaitEnd(name, "deconfig", reporter);
         changeStopped(name, reporter, () -> release(name, reporter));
     }
 
@@ -299,7 +300,7 @@ public final class Configurator {
                 reporter,
                 () -> {
                     supervisor.whileStopped(name, change);
-                    services.publish().run();
+                    context.publish().run();
                 });
     }
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.config.compare.ModuleIds;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.local.Reporter;
@@ -14,21 +15,21 @@ import safekit.node.local.Reporter;
  * Gives a module the id that it has on the other nodes, because the ports follow from the id.
  * Another module that has this id here gets a new one.
  */
-record IdAdoption(Services services) {
+record IdAdoption(DaemonContext context) {
     /** The caller holds the install lock and keeps the module stopped. */
     void adopt(ConfigRequest request, Reporter reporter) throws IOException, CommandFailed {
-        Modules modules = services.modules();
-        Supervisor supervisor = services.supervisor();
+        Modules modules = context.modules();
+        Supervisor supervisor = context.supervisor();
         String name = request.module();
         Map<String, Integer> here = modules.installed();
-        var wanted = new HashMap<>(services.nodes().configuredElsewhere(here));
+        var wanted = new HashMap<>(context.nodes().configuredElsewhere(here));
         Integer senderId = request.senderId();
         if (senderId != null && !modules.isConfigured(name)) {
             // The sender applies the configuration last, so its table does not have the id yet.
             wanted.putIfAbsent(name, senderId);
         }
         Map<String, Integer> changes =
-                ModuleIds.changes(name, here, wanted, services.idsElsewhere().get());
+                ModuleIds.changes(name, here, wanted, context.idsElsewhere());
         for (String other : changes.keySet()) {
             if (supervisor.runs(other)) {
                 var conflict =
@@ -56,10 +57,10 @@ record IdAdoption(Services services) {
 
     private void renumber(String name, int id, Reporter reporter)
             throws IOException, CommandFailed {
-        Modules modules = services.modules();
+        Modules modules = context.modules();
         modules.writeId(modules.required(name), id);
         boolean configured = modules.isConfigured(name);
-        services.supervisor().configurationChanged(name, configured);
+        context.supervisor().configurationChanged(name, configured);
         if (configured) {
             Firewall.open(modules.required(name), reporter);
         }

@@ -15,6 +15,7 @@ import safekit.api.catalog.ModuleFileOperations;
 import safekit.api.config.FileInfo;
 import safekit.api.config.InstalledModule;
 import safekit.linux.file.DurableFile;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.EditableFiles;
 import safekit.node.admin.install.History;
 import safekit.node.admin.install.Installation;
@@ -24,7 +25,7 @@ import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 
 /** Creates, replaces and removes the edited files of modules, under the lock. Thread-safe. */
-public record Installer(Services services, InstallLock lock, Configurator configurator) {
+public record Installer(DaemonContext context, InstallLock lock, Configurator configurator) {
     private static final int KEY_BYTES = 32;
 
     /** See {@link Installation#install}. The module must not be running. */
@@ -36,7 +37,7 @@ public record Installer(Services services, InstallLock lock, Configurator config
                 name,
                 reporter,
                 () -> {
-                    var taken = services.idsElsewhere().get();
+                    var taken = context.idsElsewhere();
                     result.add(installation().install(name, file, id, reinstall, taken));
                 });
         Installation.Installed done = result.getFirst();
@@ -62,10 +63,10 @@ public record Installer(Services services, InstallLock lock, Configurator config
                                     .formatted(ModuleFileOperations.MAX_CONTENT >> 10))
                     .advise(
                             "copy it into "
-                                    + services.home().applicationModules()
+                                    + context.home().applicationModules()
                                     + " and install it by its name");
         }
-        try (var archive = new TemporaryArchive(services.home(), name)) {
+        try (var archive = new TemporaryArchive(context.home(), name)) {
             String file = archive.file().toString();
             try {
                 archive.receive(content);
@@ -94,7 +95,7 @@ public record Installer(Services services, InstallLock lock, Configurator config
      */
     public void uninstall(String name, boolean discard, Reporter reporter)
             throws IOException, CommandFailed {
-        services.stops().awaitEnd(name, "uninstall", reporter);
+        context.stops().awaitEnd(name, "uninstall", reporter);
         configurator.changeStopped(name, reporter, () -> remove(name, discard, reporter));
     }
 
@@ -105,7 +106,7 @@ public record Installer(Services services, InstallLock lock, Configurator config
             installation().discard(name, directories);
             return;
         }
-        ModuleHome module = services.modules().required(name);
+        ModuleHome module = context.modules().required(name);
         Path keyless = installation().uninstall(name, directories);
         if (Files.exists(module.quarantine())) { // Quarantines hold users' data, so they stay.
             reporter.step(
@@ -126,8 +127,8 @@ public record Installer(Services services, InstallLock lock, Configurator config
                 name,
                 reporter,
                 () -> {
-                    ModuleHome module = services.modules().required(name);
-                    new History(services.home()).restore(module, date, author);
+                    ModuleHome module = context.modules().required(name);
+                    new History(context.home()).restore(module, date, author);
                     reporter.step(
                             "%s has the files of %s again; to apply them: %s"
                                     .formatted(
@@ -145,7 +146,7 @@ public record Installer(Services services, InstallLock lock, Configurator config
                 name,
                 reporter,
                 () -> {
-                    ModuleHome module = services.modules().required(name);
+                    ModuleHome module = context.modules().required(name);
                     String apply = configurator.applyCommand(module);
                     FileInfo written = new EditableFiles(module).write(file, content, expected);
                     reporter.step(
@@ -161,7 +162,7 @@ public record Installer(Services services, InstallLock lock, Configurator config
                 name,
                 reporter,
                 () -> {
-                    ModuleHome module = services.modules().required(name);
+                    ModuleHome module = context.modules().required(name);
                     String apply = configurator.applyCommand(module);
                     new EditableFiles(module).delete(file, expected);
                     reporter.step(
@@ -181,10 +182,10 @@ public record Installer(Services services, InstallLock lock, Configurator config
     }
 
     private Path keyFile(String name) throws IOException, CommandFailed {
-        return services.modules().required(name).current().resolve(Modules.KEY_FILE);
+        return context.modules().required(name).current().resolve(Modules.KEY_FILE);
     }
 
     private Installation installation() {
-        return new Installation(services.home(), services.modules());
+        return new Installation(context.modules());
     }
 }

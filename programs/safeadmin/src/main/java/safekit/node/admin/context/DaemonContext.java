@@ -1,7 +1,10 @@
 package safekit.node.admin.context;
 
 import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
 import safekit.api.CommandFailed;
+import safekit.core.ha.farm.MemberTable;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
@@ -15,6 +18,7 @@ import safekit.node.admin.supervision.Stops;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.admin.table.KnownNodes;
 import safekit.node.admin.table.LocalModules;
+import safekit.node.admin.table.MirrorPairs;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
@@ -27,6 +31,7 @@ import safekit.node.problem.ProblemBoard;
  * @param records the logs and resources on disk
  * @param nodes what all nodes have last reported about their modules
  * @param local the current conditions of this node's modules
+ * @param publish sends this node's module table to the other nodes
  */
 public record DaemonContext(
         Home home,
@@ -42,7 +47,9 @@ public record DaemonContext(
         LocalModules local,
         NodeClient client,
         Handlers handlers,
-        ProblemBoard board) {
+        ProblemBoard board,
+        MirrorPairs pairs,
+        Runnable publish) {
     /** The call's module. Fails unless it is installed. */
     public ModuleHome installed(Call call) throws IOException, CommandFailed {
         return modules.required(call.module());
@@ -60,6 +67,16 @@ public record DaemonContext(
     /** Sends requests to the module processes. */
     public ModuleCalls calls() {
         return supervisor.calls();
+    }
+
+    /** The ids that modules have on the other nodes. */
+    public Map<String, Integer> idsElsewhere() {
+        Map<String, Integer> ids = new TreeMap<>();
+        for (MemberTable table : members.others()) {
+            ids.putAll(table.installed());
+            table.modules().forEach(module -> ids.put(module.name(), module.id()));
+        }
+        return ids;
     }
 
     /** Whether the module has a process. */

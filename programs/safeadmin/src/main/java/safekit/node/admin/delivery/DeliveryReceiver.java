@@ -17,7 +17,7 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.configure.ConfigRequest;
 import safekit.node.admin.configure.Configurator;
-import safekit.node.admin.configure.Services;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.ConfigVersions;
 import safekit.node.admin.install.Delivery;
 import safekit.node.admin.install.History;
@@ -62,13 +62,13 @@ public final class DeliveryReceiver {
     public record Proposal(
             long version, String sender, List<String> nodes, int moduleId, @Nullable String key) {}
 
-    public DeliveryReceiver(Services services, Configurator configurator, ClusterMembers members) {
-        home = services.home();
-        modules = services.modules();
-        publish = services.publish();
+    public DeliveryReceiver(DaemonContext context, Configurator configurator) {
+        home = context.home();
+        modules = context.modules();
+        publish = context.publish();
         this.configurator = configurator;
-        this.members = members;
-        versions = new ConfigVersions(home, modules);
+        members = context.members();
+        versions = new ConfigVersions(modules);
         reservations = new Reservations(members::isOff);
     }
 
@@ -82,7 +82,7 @@ public final class DeliveryReceiver {
                 LOG.log(System.Logger.Level.ERROR, "the offer of {0}: {1}", module, damaged);
             }
         }
-        Delivery.settleAll(home, modules, versions);
+        Delivery.settleAll(modules, versions);
     }
 
     private void recover(String module) throws IOException {

@@ -94,8 +94,7 @@ public record ModuleDelivery(DaemonContext context) {
         var sessions = context.client().sessions(call);
         var modules = context.modules();
         Delivery.Content content =
-                Delivery.Content.of(
-                        context.home(), modules, modules.required(module), call.environment());
+                Delivery.Content.of(modules, modules.required(module), call.environment());
         try (var run = new Run(nodes, module, content, sessions, call, preparation)) {
             if (content.mirror() && nodes.size() > 2) {
                 throw new CommandFailed(

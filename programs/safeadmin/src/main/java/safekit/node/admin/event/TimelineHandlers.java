@@ -27,13 +27,11 @@ import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Interrupts;
 import safekit.linux.concurrent.Threads;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.operation.Json;
-import safekit.node.admin.table.KnownNodes;
 import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterCommands;
 import safekit.node.event.StoreEvents;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.Dates;
@@ -42,16 +40,8 @@ import safekit.node.store.ModuleLog;
 import safekit.node.store.ResourceStore;
 
 /** Merges the past states of a module from all its nodes. A node that fails is only reported. */
-public record TimelineHandlers(
-        Modules modules, ClusterCommands cluster, KnownNodes nodes, Query query) {
+public record TimelineHandlers(DaemonContext context) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-    /** Runs a request on another node and returns its output. */
-    @FunctionalInterface
-    public interface Query {
-        String ask(String node, Request request, Duration timeout)
-                throws IOException, CommandFailed;
-    }
 
     public void register(Handlers handlers) {
         handlers.add(EventOperations.TIMELINE, this::allNodes);
@@ -61,12 +51,12 @@ public record TimelineHandlers(
     private Timeline allNodes(Call call) throws IOException, CommandFailed {
         int limit = HistoryHandlers.limit(call);
         Timeline own = thisNode(call);
-        Cluster applied = cluster.current();
+        Cluster applied = context.cluster().current();
         if (applied == null) {
             return own;
         }
         var answers = new LinkedHashMap<String, Future<Reply>>();
-        for (String node : nodes.of(modules.required(call.module()))) {
+        for (String node : context.nodes().of(context.installed(call))) {
             if (!node.equals(applied.ownNode())) {
                 answers.put(node, ask(node, call, limit));
             }
@@ -124,7 +114,7 @@ public record TimelineHandlers(
                 "timeline of " + node,
                 () -> {
                     long asked = System.currentTimeMillis();
-                    String json = query.ask(node, request, TIMEOUT);
+                    String json = context.client().askText(node, request, TIMEOUT);
                     long answered = System.currentTimeMillis();
                     return new Reply(asked, Json.read(Timeline.class, json), answered);
                 });
@@ -136,8 +126,8 @@ public record TimelineHandlers(
      */
     private Timeline thisNode(Call call) throws IOException, CommandFailed {
         int limit = HistoryHandlers.limit(call);
-        ModuleHome module = modules.required(call.module());
-        Cluster applied = cluster.current();
+        ModuleHome module = context.installed(call);
+        Cluster applied = context.cluster().current();
         String node = applied == null ? "" : applied.ownNode();
 
         var changes = new ArrayList<Change>();
@@ -156,7 +146,7 @@ public record TimelineHandlers(
         }
         if (applied != null) {
             List<String> peers =
-                    nodes.of(module).stream().filter(each -> !each.equals(node)).toList();
+                    context.nodes().of(module).stream().filter(each -> !each.equals(node)).toList();
             if (peers.size() == 1) {
                 changes.addAll(losses(module, node, peers.getFirst(), limit + 1));
             }

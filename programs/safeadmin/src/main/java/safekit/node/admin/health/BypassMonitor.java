@@ -18,7 +18,6 @@ import safekit.core.diagnostics.health.BypassProblem;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.ha.farm.MemberTable;
-import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.fuse.FuseMount;
@@ -26,10 +25,9 @@ import safekit.linux.mount.Bypasses;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.linux.mount.StaleMounts;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterCommands;
-import safekit.node.cluster.ClusterMembers;
 import safekit.node.problem.ProblemBoard;
 
 /**
@@ -43,39 +41,28 @@ public final class BypassMonitor implements ProblemBoard.Source {
     private static final Duration INTERVAL = Duration.ofSeconds(60);
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(5);
 
-    private final Modules modules;
-    private final ClusterCommands cluster;
-    private final ClusterMembers members;
+    private final DaemonContext context;
     private final ModuleProbe probe;
-    private final HealthChecker.Query query;
     private @Nullable MountTable lastMounts;
     private Deadline nextSearch = Deadline.after(Duration.ZERO);
     private List<Problem> open = List.of();
 
-    public BypassMonitor(
-            Modules modules,
-            ClusterCommands cluster,
-            ClusterMembers members,
-            ModuleProbe probe,
-            HealthChecker.Query query) {
-        this.modules = modules;
-        this.cluster = cluster;
-        this.members = members;
+    public BypassMonitor(DaemonContext context, ModuleProbe probe) {
+        this.context = context;
         this.probe = probe;
-        this.query = query;
     }
 
     @Override
     public List<Problem> find() throws IOException {
-        Cluster applied = cluster.current();
+        Cluster applied = context.cluster().current();
         MountTable mounts = MountTable.read();
         boolean recent = !nextSearch.hasPassed();
         if (applied == null || (open.isEmpty() && recent && mounts.equals(lastMounts))) {
             return List.of();
         }
         var found = new ArrayList<Problem>();
-        for (String module : modules.configured()) {
-            ModuleConfig config = modules.readable(module);
+        for (String module : context.modules().configured()) {
+            ModuleConfig config = context.modules().readable(module);
             if (config != null) {
                 found.addAll(search(module, config, applied.ownNode(), mounts));
             }
@@ -134,7 +121,7 @@ public final class BypassMonitor implements ProblemBoard.Source {
         if (isSecondary(probe.lastKnown().get(module))) {
             return self;
         }
-        for (MemberTable table : members.others()) {
+        for (MemberTable table : context.members().others()) {
             if (isSecondary(Condition.parse(table.conditions().getOrDefault(module, "")))) {
                 return table.confinfo().node();
             }
@@ -155,12 +142,12 @@ public final class BypassMonitor implements ProblemBoard.Source {
                         .with(
                                 MonitoringOperations.MESSAGE,
                                 problem.what() + ". " + problem.cause());
-        var request = Request.of("root", arguments.words().toArray(String[]::new));
+        var request = NodeClient.request(arguments);
         Threads.start(
                 "log a bypass",
                 () -> {
                     try {
-                        String _ = query.ask(self, request, LOG_TIMEOUT);
+                        String _ = context.client().askText(self, request, LOG_TIMEOUT);
                     } catch (IOException | CommandFailed failed) {
                         LOG.log(System.Logger.Level.WARNING, problem.what(), failed);
                     }

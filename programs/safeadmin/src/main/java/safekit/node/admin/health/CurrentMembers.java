@@ -10,6 +10,7 @@ import safekit.api.catalog.MonitoringOperations;
 import safekit.core.diagnostics.status.Member;
 import safekit.core.diagnostics.status.MemberText;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.node.admin.link.NodeClient;
 
 /**
  * Asks other nodes to check their modules now. Their tables can be several seconds old, which is
@@ -21,11 +22,11 @@ public final class CurrentMembers {
     /** Longer than a node waits for its own module processes. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
-    private final HealthChecker.Query query;
+    private final NodeClient client;
     private final TimedTasks tasks = new TimedTasks();
 
-    public CurrentMembers(HealthChecker.Query query) {
-        this.query = query;
+    public CurrentMembers(NodeClient client) {
+        this.client = client;
     }
 
     /**
@@ -36,7 +37,8 @@ public final class CurrentMembers {
         var request = Request.of("root", MonitoringOperations.STATUS_NODE.name());
         var asked = new TreeMap<String, TimedTasks.Running<String>>();
         for (String node : nodes) {
-            asked.put(node, tasks.start(node, TIMEOUT, () -> query.ask(node, request, TIMEOUT)));
+            asked.put(
+                    node, tasks.start(node, TIMEOUT, () -> client.askText(node, request, TIMEOUT)));
         }
         var members = new TreeMap<String, Member>();
         asked.forEach(

@@ -27,11 +27,9 @@ import safekit.core.diagnostics.health.NodeFacts;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.local.Refusal;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterCommands;
-import safekit.node.cluster.ClusterMembers;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.PairFile;
 
@@ -41,23 +39,15 @@ import safekit.node.setup.PairFile;
  * are asked in parallel, and the timeouts of both rounds add up to less than 10 seconds.
  * Thread-safe.
  */
-public record HealthChecker(
-        Home home, Modules modules, ClusterCommands cluster, ClusterMembers members, Query query) {
+public record HealthChecker(DaemonContext context) {
     private static final Duration FIRST_ROUND = Duration.ofSeconds(6);
     private static final Duration SECOND_ROUND = Duration.ofMillis(2500);
     private static final Duration WHOLE_CHECK = Duration.ofSeconds(9);
 
-    /** Runs a request on a node of the cluster and returns its output. */
-    @FunctionalInterface
-    public interface Query {
-        String ask(String node, Request request, Duration timeout)
-                throws IOException, CommandFailed;
-    }
-
     /** Runs all checks of these modules. */
     public HealthReport report(List<String> names, Language language)
             throws IOException, CommandFailed {
-        String self = cluster.required().ownNode();
+        String self = context.cluster().required().ownNode();
         var tasks = new TimedTasks();
         var running = new ArrayList<TimedTasks.Running<ModuleHealth>>();
         names.forEach(name -> running.add(tasks.start(name, WHOLE_CHECK, () -> check(name, true))));
@@ -69,7 +59,7 @@ public record HealthChecker(
                 throw new CommandFailed(Problem.Code.TIMEOUT, "the health check timed out")
                         .because(
                                 "this node is overloaded, or the disk of %s hangs"
-                                        .formatted(home.var()));
+                                        .formatted(context.home().var()));
             }
         }
         return HealthReport.of(self, results, SuggestedCommands::parse, language);
@@ -79,16 +69,17 @@ public record HealthChecker(
      * @param full whether to include the checks that can only produce warnings
      */
     ModuleHealth check(String module, boolean full) throws IOException, CommandFailed {
-        ModuleConfig config = modules.requiredConfig(module);
+        ModuleConfig config = context.modules().requiredConfig(module);
         Arguments<HealthFacts> first =
                 MonitoringOperations.HEALTHCHECK_FACTS
                         .arguments()
                         .with(Common.MODULE, module)
                         .with(MonitoringOperations.FULL_CHECK, full);
-        List<String> names = nodesOf(cluster.required(), home.module(module), config);
+        List<String> names =
+                nodesOf(context.cluster().required(), context.home().module(module), config);
         var nodes = new ArrayList<NodeFacts>();
         // Status waits briefly for the background check, which therefore skips unreachable nodes.
-        Map<String, String> skipped = full ? Map.of() : members.silent();
+        Map<String, String> skipped = full ? Map.of() : context.members().silent();
         List<String> asked = names.stream().filter(node -> !skipped.containsKey(node)).toList();
         Map<String, List<Fact>> facts = round(asked, first, FIRST_ROUND);
         List<Fact> offline = List.of(new Fact.NoAnswer(Fact.Cause.OFFLINE, ""));
@@ -107,10 +98,11 @@ public record HealthChecker(
                 nodes.stream().filter(NodeFacts::answered).map(NodeFacts::node).toList();
         Map<String, List<Fact>> accounts = round(answered, second, SECOND_ROUND);
         nodes.replaceAll(node -> node.with(accounts.getOrDefault(node.node(), List.of())));
-        String userconfig = home.module(module).userconfig().toString();
+        String userconfig = context.home().module(module).userconfig().toString();
         List<String> checked = nodes.stream().map(NodeFacts::node).toList();
         return HealthCheck.compare(
-                CheckedModule.of(module, config, cluster.required().config(), checked, userconfig),
+                CheckedModule.of(
+                        module, config, context.cluster().required().config(), checked, userconfig),
                 nodes);
     }
 
@@ -127,7 +119,7 @@ public record HealthChecker(
 
     private Map<String, List<Fact>> round(
             List<String> nodes, Arguments<HealthFacts> arguments, Duration timeout) {
-        var request = Request.of("root", arguments.words().toArray(String[]::new));
+        var request = NodeClient.request(arguments);
         var tasks = new TimedTasks();
         var running = new LinkedHashMap<String, TimedTasks.Running<List<Fact>>>();
         for (String node : nodes) {
@@ -153,7 +145,7 @@ public record HealthChecker(
         String output;
         try {
             // The connection is closed later than the round ends, so a timeout is seen as one.
-            output = query.ask(node, request, timeout.plusSeconds(1));
+            output = context.client().askText(node, request, timeout.plusSeconds(1));
         } catch (CommandFailed failed) {
             return noAnswer(node, cause(node, failed), failed.sentence());
         }
@@ -171,14 +163,15 @@ public record HealthChecker(
         if (Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
             return Fact.Cause.OLD_VERSION;
         }
-        Cluster applied = cluster.current();
+        Cluster applied = context.cluster().current();
         boolean noKey =
                 applied != null && applied.key().bytes() == null && !applied.ownNode().equals(node);
         return noKey ? Fact.Cause.NO_KEY : Fact.Cause.FAILED;
     }
 
     private List<Fact> noAnswer(String node, Fact.Cause cause, String detail) {
-        boolean offline = cause != Fact.Cause.OLD_VERSION && members.silent().containsKey(node);
+        boolean offline =
+                cause != Fact.Cause.OLD_VERSION && context.members().silent().containsKey(node);
         return List.of(new Fact.NoAnswer(offline ? Fact.Cause.OFFLINE : cause, detail));
     }
 

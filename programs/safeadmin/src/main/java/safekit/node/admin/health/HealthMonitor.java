@@ -17,11 +17,8 @@ import safekit.core.diagnostics.health.HealthWatch;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.ha.farm.MemberTable;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterCommands;
-import safekit.node.cluster.ClusterMembers;
-import safekit.node.home.Home;
 import safekit.node.problem.ProblemBoard;
 
 /**
@@ -36,10 +33,7 @@ public final class HealthMonitor {
     private static final List<Path> WATCHED =
             Stream.of("/etc/passwd", "/etc/group", "/etc/systemd/system").map(Path::of).toList();
 
-    private final Home home;
-    private final Modules modules;
-    private final ClusterCommands cluster;
-    private final ClusterMembers members;
+    private final DaemonContext context;
     private final ModuleProbe probe;
     private final HealthChecker checker;
     private final Map<String, HealthWatch> watches = new TreeMap<>();
@@ -52,19 +46,10 @@ public final class HealthMonitor {
      */
     public record Outcome(Instant time, int errors, boolean complete) {}
 
-    public HealthMonitor(
-            Home home,
-            Modules modules,
-            ClusterCommands cluster,
-            ClusterMembers members,
-            ModuleProbe probe,
-            HealthChecker checker) {
-        this.home = home;
-        this.modules = modules;
-        this.cluster = cluster;
-        this.members = members;
+    public HealthMonitor(DaemonContext context, ModuleProbe probe) {
+        this.context = context;
         this.probe = probe;
-        this.checker = checker;
+        checker = new HealthChecker(context);
     }
 
     public void register(ProblemBoard board) {
@@ -77,7 +62,7 @@ public final class HealthMonitor {
     }
 
     private List<Problem> poll(ProblemBoard board) throws IOException {
-        Cluster applied = cluster.current();
+        Cluster applied = context.cluster().current();
         Map<String, Condition> own = applied == null ? Map.of() : probe.lastKnown();
         watches.keySet().retainAll(own.keySet());
         outcomes.keySet().retainAll(own.keySet());
@@ -89,7 +74,7 @@ public final class HealthMonitor {
                 watch.setOwnNode(applied.ownNode());
             }
             if (watch.observe(observation(name, module.getValue(), applied), now())) {
-                ModuleConfig config = modules.readable(name);
+                ModuleConfig config = context.modules().readable(name);
                 watch.setDirectories(config == null ? "" : config.replicatedPart());
                 due.add(name);
             }
@@ -118,9 +103,9 @@ public final class HealthMonitor {
         var versions = new ArrayList<String>();
         versions.add(applied == null ? "" : applied.signature());
         versions.add(Packages.databaseVersion());
-        Stream.concat(WATCHED.stream(), Stream.of(home.module(module).safeconf()))
+        Stream.concat(WATCHED.stream(), Stream.of(context.home().module(module).safeconf()))
                 .forEach(file -> versions.add("" + file.toFile().lastModified()));
-        for (MemberTable table : members.others()) {
+        for (MemberTable table : context.members().others()) {
             table.modules().stream()
                     .filter(each -> each.name().equals(module))
                     .forEach(each -> versions.add(table.confinfo().node() + each));

@@ -22,13 +22,11 @@ import safekit.core.diagnostics.health.Fact.Topic;
 import safekit.core.diagnostics.health.SetupChecks;
 import safekit.core.diagnostics.notification.Spool;
 import safekit.core.diagnostics.status.Condition;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.drill.DrillStore;
-import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.Requirements;
 import safekit.node.admin.install.SetupScript;
 import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterCommands;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 
 /**
@@ -40,17 +38,13 @@ public final class LocalFacts {
     private static final Duration TOPIC_TIMEOUT = Duration.ofMillis(3500);
     private static final Duration ACCOUNTS_TIMEOUT = Duration.ofSeconds(2);
 
-    private final Home home;
-    private final Modules modules;
-    private final ClusterCommands cluster;
+    private final DaemonContext context;
     private final ModuleProbe probe;
     private final TimedTasks tasks = new TimedTasks();
     private final Packages packages = new Packages();
 
-    public LocalFacts(Home home, Modules modules, ClusterCommands cluster, ModuleProbe probe) {
-        this.home = home;
-        this.modules = modules;
-        this.cluster = cluster;
+    public LocalFacts(DaemonContext context, ModuleProbe probe) {
+        this.context = context;
         this.probe = probe;
     }
 
@@ -58,13 +52,13 @@ public final class LocalFacts {
      * @param full whether to include the facts that are costly, or can only lead to warnings
      */
     public List<Fact> collect(String module, boolean full) throws IOException, CommandFailed {
-        ModuleConfig config = modules.active(module);
+        ModuleConfig config = context.modules().active(module);
         if (config == null) {
             return List.of(new Fact.NoAnswer(Fact.Cause.NOT_CONFIGURED, ""));
         }
         Optional<Condition> before = condition(module);
         var running = new EnumMap<Topic, TimedTasks.Running<List<Fact>>>(Topic.class);
-        for (var topic : topics(home.module(module), config, before, full).entrySet()) {
+        for (var topic : topics(context.home().module(module), config, before, full).entrySet()) {
             String key = module + " " + topic.getKey();
             running.put(topic.getKey(), tasks.start(key, TOPIC_TIMEOUT, topic.getValue()));
         }
@@ -72,12 +66,15 @@ public final class LocalFacts {
         running.forEach((topic, task) -> facts.addAll(await(topic, task)));
         probe.seriousProblems(module).forEach(problem -> facts.add(new Fact.Reported(problem)));
         if (full) {
-            facts.addAll(SetupChecks.of(module, config, probe.survivesReboot(home.module(module))));
             facts.addAll(
-                    SetupChecks.ofNotifications(Files.exists(home.var().resolve(Spool.ENABLED))));
+                    SetupChecks.of(
+                            module, config, probe.survivesReboot(context.home().module(module))));
+            facts.addAll(
+                    SetupChecks.ofNotifications(
+                            Files.exists(context.home().var().resolve(Spool.ENABLED))));
             facts.addAll(SetupChecks.ofExports(config, VolumeFacts.nfsExports()));
             probe.imageShortages(module).forEach(problem -> facts.add(new Fact.Risk(problem)));
-            facts.addAll(DrillStore.risks(home.module(module), config));
+            facts.addAll(DrillStore.risks(context.home().module(module), config));
         }
         Optional<Condition> after = condition(module);
         if (after.isPresent() && after.map(Condition::state).equals(before.map(Condition::state))) {
@@ -100,7 +97,7 @@ public final class LocalFacts {
     private Map<Topic, Callable<List<Fact>>> topics(
             ModuleHome module, ModuleConfig config, Optional<Condition> state, boolean full)
             throws CommandFailed {
-        Cluster applied = cluster.required();
+        Cluster applied = context.cluster().required();
         var services = new ServiceFacts(config, packages);
         var topics = new EnumMap<Topic, Callable<List<Fact>>>(Topic.class);
         // Status already explains a module that does not run.
@@ -176,7 +173,7 @@ public final class LocalFacts {
             throws IOException, TimeoutException {
         var peers = new ArrayList<>(HealthChecker.nodesOf(applied, module, config));
         peers.remove(applied.ownNode());
-        int id = modules.id(module);
+        int id = context.modules().id(module);
         boolean paired = isIn(state, ModuleState.PRIM) || isIn(state, ModuleState.SECOND);
         var facts = new ArrayList<>(NetworkFacts.of(applied, peers, config, id, paired));
         Heart heart = config.heart();

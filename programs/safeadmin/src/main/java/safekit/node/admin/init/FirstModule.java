@@ -55,8 +55,7 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
             }
         }
         Map<String, String> all = TemplateValues.withSettings(given, settings(call));
-        Template template =
-                new Installation(context.home(), context.modules()).template(template(call));
+        Template template = new Installation(context.modules()).template(template(call));
         var questions = TemplateQuestions.discover(context.home(), template, all);
         return new InitAnswers(context.client(), call.caller().user(), all, questions);
     }

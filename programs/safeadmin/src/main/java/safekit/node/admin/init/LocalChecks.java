@@ -21,10 +21,9 @@ import safekit.node.admin.install.ModuleContexts;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.NewDirectory;
 import safekit.node.cluster.OwnNode;
-import safekit.node.home.Home;
 
 /** Checks whether the answers to {@code init}, given on any node, fit on this node. */
-public record LocalChecks(Home home, Modules modules) {
+public record LocalChecks(Modules modules) {
     private static final Duration PROBE = Duration.ofSeconds(1);
     private static final Duration SYSTEMCTL_TIMEOUT = Duration.ofSeconds(30);
 
@@ -149,7 +148,7 @@ public record LocalChecks(Home home, Modules modules) {
                     "there is no directory %s: mkdir -p %s"
                             .formatted(directory, CommandText.shellWord(text)));
         }
-        NewDirectory.check(home, modules, directory);
+        NewDirectory.check(modules, directory);
     }
 
     public void checkService(String service) throws IOException, CommandFailed {

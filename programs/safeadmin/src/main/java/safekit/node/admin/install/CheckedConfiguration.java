@@ -62,18 +62,15 @@ public record CheckedConfiguration(@Nullable ModuleConfig config, List<Finding> 
     }
 
     static CheckedConfiguration read(
-            Home home,
-            Modules modules,
-            ModuleHome module,
-            Cluster cluster,
-            Map<String, String> environment)
+            Modules modules, ModuleHome module, Cluster cluster, Map<String, String> environment)
             throws IOException {
         String file = module.userconfig().toString();
         ModuleContext context =
-                ModuleContexts.of(home, modules, module, cluster.config(), cluster.ownNode());
+                ModuleContexts.of(modules, module, cluster.config(), cluster.ownNode());
         byte[] content = Files.readAllBytes(module.userconfig());
         Path scripts = module.current().resolve("bin");
-        CheckedConfiguration checked = draft(home, context, file, content, scripts, environment);
+        CheckedConfiguration checked =
+                draft(modules.home(), context, file, content, scripts, environment);
         ModuleConfig config = checked.usable();
         if (config == null) {
             return checked;

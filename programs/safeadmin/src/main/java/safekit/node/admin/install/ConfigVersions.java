@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.delivery.Held;
 import safekit.linux.file.DurableFile;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 
 /**
@@ -19,7 +18,7 @@ import safekit.node.home.ModuleHome;
  * nodes that were offline. A delivery in progress is stored beside it as an offer
  * (docs/protocol/files.md).
  */
-public record ConfigVersions(Home home, Modules modules) {
+public record ConfigVersions(Modules modules) {
     private static final System.Logger LOG = System.getLogger(ConfigVersions.class.getName());
     private static final String VERSION = "edition";
     private static final String OFFER = "offer";
@@ -46,7 +45,7 @@ public record ConfigVersions(Home home, Modules modules) {
             long number, List<String> nodes, UsedVariables variables, Delivery.Content content) {}
 
     private Path directory(String module) {
-        return home.var().resolve("editions").resolve(module);
+        return modules.home().var().resolve("editions").resolve(module);
     }
 
     private Map<String, String> read(String module, String file) throws IOException {
@@ -95,7 +94,7 @@ public record ConfigVersions(Home home, Modules modules) {
 
     /** Whether the offered configuration is the active one. */
     public boolean isApplied(String module, Offer offer) throws IOException {
-        String active = new Delivery(modules, home.module(module)).active();
+        String active = new Delivery(modules, modules.home(module)).active();
         return !active.isEmpty() && !active.equals(offer.before());
     }
 
@@ -146,13 +145,13 @@ public record ConfigVersions(Home home, Modules modules) {
         if (offer == null || offer.number() == 0) {
             return;
         }
-        Path current = home.module(module).current();
+        Path current = modules.home(module).current();
         ModuleArchive.pack(current, archive(module, offer.number()));
         Path key = current.resolve(Modules.KEY_FILE);
         if (Files.exists(key)) {
             DurableFile.writePrivately(key(module, offer.number()), Files.readAllBytes(key));
         }
-        UsedVariables used = UsedVariables.usedBy(home.module(module), environment);
+        UsedVariables used = UsedVariables.usedBy(modules.home(module), environment);
         if (!used.values().isEmpty()) {
             DurableFile.write(variablesFile(module, offer.number()), used.print());
         }
@@ -184,7 +183,7 @@ public record ConfigVersions(Home home, Modules modules) {
 
     /** The modules that have an offer. */
     public List<String> offered() throws IOException {
-        return OptionalFiles.listStrictly(home.var().resolve("editions"), "*").stream()
+        return OptionalFiles.listStrictly(modules.home().var().resolve("editions"), "*").stream()
                 .filter(each -> Files.exists(each.resolve(OFFER)))
                 .map(each -> each.getFileName().toString())
                 .toList();
@@ -196,7 +195,7 @@ public record ConfigVersions(Home home, Modules modules) {
         if (offer != null && offer.number() != 0) {
             String number = Long.toString(offer.number());
             String nodes = String.join(",", offer.nodes());
-            String hash = ConfigSignature.of(home.module(module).current()).hex();
+            String hash = ConfigSignature.of(modules.home(module).current()).hex();
             write(module, VERSION, Map.of("number", number, "nodes", nodes, "signature", hash));
         }
         drop(module);
@@ -240,7 +239,7 @@ public record ConfigVersions(Home home, Modules modules) {
     /** Whether other nodes can fetch the version; not once it was replaced locally. */
     private boolean isAvailable(String module) throws IOException {
         Map<String, String> values = read(module, VERSION);
-        ModuleHome here = home.module(module);
+        ModuleHome here = modules.home(module);
         String signature = values.getOrDefault("signature", "");
         return modules.isInstalled(module)
                 && Files.exists(archive(module, number(values)))
@@ -267,7 +266,7 @@ public record ConfigVersions(Home home, Modules modules) {
     public @Nullable Stored stored(String module) throws IOException {
         Map<String, String> values = read(module, VERSION);
         long number = number(values);
-        ModuleHome here = home.module(module);
+        ModuleHome here = modules.home(module);
         if (!isAvailable(module)) {
             return null;
         }

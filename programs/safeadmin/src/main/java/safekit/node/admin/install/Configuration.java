@@ -23,7 +23,6 @@ import safekit.node.cluster.Cluster;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 
@@ -31,7 +30,7 @@ import safekit.node.local.Reporter;
  * Implements {@code config}, {@code confcheck}, {@code confinfo} and {@code deconfig}. The caller
  * serializes them, and ensures that the module is stopped or can apply the change.
  */
-public record Configuration(Home home, Modules modules) {
+public record Configuration(Modules modules) {
     /** A module that is running while {@code config} replaces its active configuration. */
     public interface User {
         /** Fails with all reasons if the module cannot apply it. Nothing has changed yet. */
@@ -73,7 +72,7 @@ public record Configuration(Home home, Modules modules) {
         Path draft = tree.draft();
         FileTree.copy(module.current().resolve("conf"), draft.resolve("conf"));
         FileTree.copy(module.current().resolve("bin"), draft.resolve("bin"));
-        VirtualHosts.write(home, module, config, draft.resolve("bin"));
+        VirtualHosts.write(modules.home(), module, config, draft.resolve("bin"));
         Wrappers.write(module, config, draft.resolve("bin"), reporter::warn);
         DurableFile.write(draft.resolve("conf/safeconf.xml"), ModuleXml.print(config));
         // The values in userconfig.xml can be passwords.
@@ -173,7 +172,7 @@ public record Configuration(Home home, Modules modules) {
     /** Undoes what was interrupted when safeadmin died. */
     public void recover() throws IOException {
         for (String name : modules.installed().keySet()) {
-            new ActiveTree(home.module(name)).recover();
+            new ActiveTree(modules.home(name)).recover();
         }
     }
 
@@ -181,7 +180,7 @@ public record Configuration(Home home, Modules modules) {
             ModuleHome module, Cluster cluster, Map<String, String> environment, Reporter reporter)
             throws IOException, CommandFailed {
         CheckedConfiguration candidate =
-                CheckedConfiguration.read(home, modules, module, cluster, environment);
+                CheckedConfiguration.read(modules, module, cluster, environment);
         for (Finding finding : candidate.findings()) {
             reporter.warn(finding.isError() ? errorLines(finding) : finding.text());
         }

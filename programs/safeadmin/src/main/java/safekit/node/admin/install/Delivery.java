@@ -15,7 +15,6 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 
 /**
@@ -45,10 +44,10 @@ public record Delivery(Modules modules, ModuleHome module) {
          * @param environment of the caller, for macros
          */
         public static Content of(
-                Home home, Modules modules, ModuleHome module, Map<String, String> environment)
+                Modules modules, ModuleHome module, Map<String, String> environment)
                 throws IOException, CommandFailed {
             ModuleConfig edited = Configuration.readable(module, environment);
-            Path sent = FileTree.createPrivateDirectory(home.var().resolve("deliveries"));
+            Path sent = FileTree.createPrivateDirectory(modules.home().var().resolve("deliveries"));
             Path file = Files.createTempFile(sent, module.name(), ".sent");
             boolean packed = false;
             try {
@@ -175,13 +174,13 @@ public record Delivery(Modules modules, ModuleHome module) {
     }
 
     /** After a crash, ends the deliveries that have no version number to ask other nodes about. */
-    public static void settleAll(Home home, Modules modules, ConfigVersions versions)
-            throws IOException {
-        for (Path file : OptionalFiles.list(home.safe().resolve("modules"), ".*" + FORMER)) {
+    public static void settleAll(Modules modules, ConfigVersions versions) throws IOException {
+        for (Path file :
+                OptionalFiles.list(modules.home().safe().resolve("modules"), ".*" + FORMER)) {
             String name = file.getFileName().toString();
             String module = name.substring(1, name.length() - FORMER.length());
             if (!versions.isInDoubt(module)) {
-                new Delivery(modules, home.module(module)).settle();
+                new Delivery(modules, modules.home(module)).settle();
                 versions.drop(module);
             }
         }

@@ -13,12 +13,11 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.replication.quarantine.Quarantines;
 
 /** Does {@code safekit module install} and {@code module uninstall}. */
-public record Installation(Home home, Modules modules) {
+public record Installation(Modules modules) {
     public static final int LARGEST_ID = 10_000;
 
     /**
@@ -43,7 +42,7 @@ public record Installation(Home home, Modules modules) {
     public Installed install(
             String name, @Nullable String file, int id, boolean again, Map<String, Integer> taken)
             throws IOException, CommandFailed {
-        ModuleHome module = home.module(Modules.valid(name));
+        ModuleHome module = modules.home(Modules.valid(name));
         boolean installed = modules.installed().containsKey(name);
         if (installed && !again) {
             throw new CommandFailed(
@@ -73,7 +72,7 @@ public record Installation(Home home, Modules modules) {
         }
         Files.createDirectories(module.userVar());
         modules.writeId(module, chosen);
-        boolean isBackup = new Templates(home).isBackup(archive);
+        boolean isBackup = new Templates(modules.home()).isBackup(archive);
         return new Installed(chosen, archive, isBackup, found.size() > 1, warnings);
     }
 
@@ -93,7 +92,7 @@ public record Installation(Home home, Modules modules) {
     public @Nullable Path uninstall(String name, List<Path> directories)
             throws IOException, CommandFailed {
         ModuleHome module = modules.required(name);
-        Path backup = new Templates(home).backups().resolve(name + ".safe");
+        Path backup = new Templates(modules.home()).backups().resolve(name + ".safe");
         boolean hasKey = Files.exists(module.current().resolve(Modules.KEY_FILE));
         ModuleArchive.pack(module.current(), backup);
         discard(name, directories);
@@ -169,12 +168,12 @@ public record Installation(Home home, Modules modules) {
             }
             return List.of(path);
         }
-        List<Path> found = new Templates(home).named(file);
+        List<Path> found = new Templates(modules.home()).named(file);
         if (found.isEmpty()) {
             throw new CommandFailed(
                             Problem.Code.NOT_FOUND,
                             "there is no file %s below %s"
-                                    .formatted(file, home.applicationModules()))
+                                    .formatted(file, modules.home().applicationModules()))
                     .advise("give an absolute path");
         }
         return found;

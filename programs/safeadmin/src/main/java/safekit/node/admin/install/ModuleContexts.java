@@ -8,7 +8,6 @@ import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleContext;
 import safekit.core.config.module.OtherModule;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 
 /** Collects what a module's configuration is checked against: cluster, other modules, paths. */
@@ -17,14 +16,14 @@ public final class ModuleContexts {
 
     /** The context of this module in a cluster where this node has the name {@code ownNode}. */
     public static ModuleContext of(
-            Home home, Modules modules, ModuleHome module, ClusterConfig cluster, String ownNode)
+            Modules modules, ModuleHome module, ClusterConfig cluster, String ownNode)
             throws IOException {
-        return of(home, modules, module.name(), modules.id(module), cluster, ownNode);
+        return of(modules, module.name(), modules.id(module), cluster, ownNode);
     }
 
     /** The same for a module that need not be installed. */
     public static ModuleContext of(
-            Home home, Modules modules, String name, int id, ClusterConfig cluster, String ownNode)
+            Modules modules, String name, int id, ClusterConfig cluster, String ownNode)
             throws IOException {
         return new ModuleContext(
                 cluster,
@@ -32,8 +31,8 @@ public final class ModuleContexts {
                 id,
                 name,
                 others(modules, name),
-                home.safe().toRealPath().toString(),
-                home.var().toRealPath().toString());
+                modules.home().safe().toRealPath().toString(),
+                modules.home().var().toRealPath().toString());
     }
 
     /** The configured module, other than {@code except}, that starts and stops a service. */

@@ -56,6 +56,11 @@ public record Modules(Home home) {
         return Files.exists(home.module(name).safeconf());
     }
 
+    /** The paths of a module, which need not be installed. */
+    public ModuleHome home(String name) {
+        return home.module(name);
+    }
+
     /** The files of an installed module. Fails when no module has this name. */
     public ModuleHome required(String name) throws IOException, CommandFailed {
         ModuleHome module = home.module(valid(name));

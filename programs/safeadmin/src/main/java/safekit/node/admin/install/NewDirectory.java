@@ -13,7 +13,6 @@ import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.OtherModule;
-import safekit.node.home.Home;
 
 /** Checks, before a module exists, that {@code config} would accept a replicated directory. */
 public final class NewDirectory {
@@ -31,10 +30,9 @@ public final class NewDirectory {
     private NewDirectory() {}
 
     /** Fails with the reason when the directory cannot be replicated. It need not exist yet. */
-    public static void check(Home home, Modules modules, Path directory)
-            throws IOException, CommandFailed {
-        refuseOverlap(directory, home.safe().toRealPath(), "SafeKit's own directory");
-        refuseOverlap(directory, home.var().toRealPath(), "SafeKit's own directory");
+    public static void check(Modules modules, Path directory) throws IOException, CommandFailed {
+        refuseOverlap(directory, modules.home().safe().toRealPath(), "SafeKit's own directory");
+        refuseOverlap(directory, modules.home().var().toRealPath(), "SafeKit's own directory");
         for (OtherModule other : ModuleContexts.others(modules, "")) {
             for (String taken : other.directories()) {
                 refuseOverlap(

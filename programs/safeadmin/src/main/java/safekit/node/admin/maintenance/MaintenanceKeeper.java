@@ -37,7 +37,6 @@ import safekit.node.admin.supervision.BootStarts;
 import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.cluster.ClusterMembers;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.store.MaintenanceFiles;
@@ -58,7 +57,6 @@ public final class MaintenanceKeeper implements AutoCloseable {
     /** The texts for {@code safekit status}. */
     public static final Reports REPORTS = new Reports(MaintenanceKeeper::date);
 
-    private final Home home;
     private final Modules modules;
     private final Supervisor supervisor;
     private final ClusterMembers members;
@@ -82,17 +80,12 @@ public final class MaintenanceKeeper implements AutoCloseable {
     private boolean idle = true;
 
     public MaintenanceKeeper(
-            Home home,
-            Modules modules,
-            Supervisor supervisor,
-            ClusterMembers members,
-            ProblemBoard board) {
-        this.home = home;
+            Modules modules, Supervisor supervisor, ClusterMembers members, ProblemBoard board) {
         this.modules = modules;
         this.supervisor = supervisor;
         this.members = members;
         this.board = board;
-        drain = new DrainMark(home.var().resolve("drained"));
+        drain = new DrainMark(modules.home().var().resolve("drained"));
     }
 
     /** Seconds since 1970 as local time. */
@@ -110,7 +103,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
             for (String name : modules.configured()) {
                 if (mode(name) == Mode.FARM && starts.awaits(name)) {
                     drain.addStopped(List.of(name));
-                    starts.cancel(home.module(name));
+                    starts.cancel(modules.home(name));
                 }
             }
         }
@@ -223,7 +216,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
         try {
             for (String name : modules.configured()) {
                 try {
-                    reconcile(home.module(name), announced, problems);
+                    reconcile(modules.home(name), announced, problems);
                 } catch (IOException | CommandFailed | RuntimeException e) {
                     failures.put(name, e instanceof CommandFailed c ? c.sentence() : e.toString());
                 }

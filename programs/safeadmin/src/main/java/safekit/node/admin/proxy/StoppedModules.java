@@ -23,7 +23,6 @@ import safekit.linux.concurrent.Interrupts;
 import safekit.linux.mount.WriteProtection;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.volume.Volumes;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.setup.StartDeferredException;
@@ -39,7 +38,6 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
     /** Limits the search for changes in all directories of a module, because its start waits. */
     private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(2);
 
-    private final Home home;
     private final Modules modules;
     private final Predicate<ModuleSetup> anchorHolds;
     private final Map<String, ModuleProxy> proxies = new TreeMap<>();
@@ -51,8 +49,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
     /**
      * @param anchorHolds whether the directories of a module carry its generation record's anchor
      */
-    public StoppedModules(Home home, Modules modules, Predicate<ModuleSetup> anchorHolds) {
-        this.home = home;
+    public StoppedModules(Modules modules, Predicate<ModuleSetup> anchorHolds) {
         this.modules = modules;
         this.anchorHolds = anchorHolds;
     }
@@ -63,7 +60,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
         Handover before = stop(module);
         stopped.put(module, deadIncarnation);
         try {
-            ModuleHome files = home.module(module);
+            ModuleHome files = modules.home(module);
             ModuleConfig config = modules.readable(module);
             if (config == null || config.heart() == null) {
                 return;
@@ -97,7 +94,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
             for (ReplicatedDirectory directory : config.directories()) {
                 allProtected &= WriteProtection.raised(Path.of(directory.directory()));
             }
-            if (!allProtected && paired(home.module(module), config)) {
+            if (!allProtected && paired(modules.home(module), config)) {
                 // Protecting may change the generation record, which the running proxy has open.
                 begin(module, deadIncarnation);
             }
@@ -129,7 +126,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
 
     @Override
     public void cutOff(String module) {
-        ModuleHome files = home.module(module);
+        ModuleHome files = modules.home(module);
         try (var log = new ModuleLog(files.log())) {
             ModuleConfig config = modules.readable(module);
             if (config != null) {
@@ -147,7 +144,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
         synchronized (this) {
             died.add(module);
         }
-        ModuleHome files = home.module(module);
+        ModuleHome files = modules.home(module);
         try (var log = new ModuleLog(files.log())) {
             death.forEach(line -> log.write(new LogLine(Level.E, "safeadmin", 0, line), 0));
             ModuleConfig config = modules.readable(module);

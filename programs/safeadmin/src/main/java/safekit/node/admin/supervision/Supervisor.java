@@ -26,7 +26,6 @@ import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.proxy.Cleaner;
 import safekit.node.admin.proxy.HeartbeatProxies;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.order.ModuleStart;
 import safekit.node.store.Incarnations;
@@ -39,7 +38,6 @@ import safekit.node.store.Incarnations;
 public final class Supervisor implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Supervisor.class.getName());
 
-    private final Home home;
     private final Modules modules;
     private final ModuleCalls calls;
     private final ModuleSettings settings;
@@ -63,16 +61,14 @@ public final class Supervisor implements AutoCloseable {
     private boolean closing;
 
     public Supervisor(
-            Home home,
             Modules modules,
             Launcher launcher,
             HeartbeatProxies proxies,
             Cleaner cleaner,
             Supplier<String> nodeName) {
-        this.home = home;
         this.modules = modules;
         this.settings = new ModuleSettings(modules, new MembershipPublisher());
-        this.calls = new ModuleCalls(home, this::runs);
+        this.calls = new ModuleCalls(modules.home(), this::runs);
         this.launcher = launcher;
         this.proxies = proxies;
         this.cleaner = cleaner;
@@ -86,7 +82,7 @@ public final class Supervisor implements AutoCloseable {
     public synchronized void adopt(boolean newBoot) throws IOException {
         // Scripts of dead modules may take long, so the addresses of all of them go first.
         modules.configured().stream()
-                .filter(name -> !newBoot && SupervisedProcess.diedUnsupervised(home.module(name)))
+                .filter(name -> !newBoot && SupervisedProcess.diedUnsupervised(modules.home(name)))
                 .forEach(cleaner::cutOff);
         for (String name : modules.configured()) {
             try {
@@ -98,7 +94,7 @@ public final class Supervisor implements AutoCloseable {
     }
 
     private void adopt(String name, boolean newBoot) throws IOException {
-        ModuleHome module = home.module(name);
+        ModuleHome module = modules.home(name);
         Files.createDirectories(module.userVar());
         SupervisedProcess.Recorded recorded = SupervisedProcess.adoptOrInvalidate(module);
         if (recorded != null && recorded.running() != null) {
@@ -214,7 +210,7 @@ public final class Supervisor implements AutoCloseable {
             throws IOException {
         proxies.end(name);
         if (configured) {
-            proxies.begin(name, Incarnations.last(home.module(name)));
+            proxies.begin(name, Incarnations.last(modules.home(name)));
         }
     }
 
@@ -223,7 +219,7 @@ public final class Supervisor implements AutoCloseable {
         SupervisedProcess process = running.get(name);
         if (process == null) {
             if (restarting.remove(name)) {
-                SupervisedProcess.forget(home.module(name));
+                SupervisedProcess.forget(modules.home(name));
             }
             return true;
         }
@@ -252,7 +248,7 @@ public final class Supervisor implements AutoCloseable {
                 continue;
             }
             if (applied) {
-                proxies.begin(name, Incarnations.last(home.module(name)));
+                proxies.begin(name, Incarnations.last(modules.home(name)));
             } else {
                 proxies.end(name);
             }
@@ -328,7 +324,7 @@ public final class Supervisor implements AutoCloseable {
     }
 
     private void watch(String name, SupervisedProcess process) throws IOException {
-        var check = new LifeCheck(home.module(name), settings, process, () -> kill(name, process));
+        var check = new LifeCheck(modules.home(name), settings, process, () -> kill(name, process));
         lifeChecks.put(name, check);
         check.start();
         running.put(name, process);
@@ -377,7 +373,7 @@ public final class Supervisor implements AutoCloseable {
     /** Adopts the process whose lock has made a new process exit. */
     private synchronized boolean adoptLockHolder(String name, SupervisedProcess process) {
         try {
-            SupervisedProcess.Recorded other = SupervisedProcess.lockHolder(home.module(name));
+            SupervisedProcess.Recorded other = SupervisedProcess.lockHolder(modules.home(name));
             if (other == null || other.running() == null || running.get(name) != process) {
                 return false;
             }
@@ -416,7 +412,7 @@ public final class Supervisor implements AutoCloseable {
             LOG.log(ERROR, "nobody stands in for the module " + name, e);
         }
         if (code == SupervisedProcess.IN_ORDER || code == SupervisedProcess.BY_FORCE) {
-            SupervisedProcess.forget(home.module(name));
+            SupervisedProcess.forget(modules.home(name));
             backoff.forget(name);
             restarting.remove(name);
         } else if (!closing) {

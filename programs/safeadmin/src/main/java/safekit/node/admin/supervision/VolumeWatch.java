@@ -12,7 +12,6 @@ import safekit.core.replication.volume.WrongVolume;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.proxy.HeartbeatProxies;
 import safekit.node.admin.volume.Volumes;
-import safekit.node.home.Home;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.store.ModuleLog;
 
@@ -21,7 +20,6 @@ import safekit.node.store.ModuleLog;
  * is mounted. Used by one thread.
  */
 public final class VolumeWatch implements ProblemBoard.Source {
-    private final Home home;
     private final Modules modules;
     private final Supervisor supervisor;
     private final BootStarts bootStarts;
@@ -29,12 +27,10 @@ public final class VolumeWatch implements ProblemBoard.Source {
     private final Map<String, List<WrongVolume>> last = new TreeMap<>();
 
     public VolumeWatch(
-            Home home,
             Modules modules,
             Supervisor supervisor,
             BootStarts bootStarts,
             HeartbeatProxies proxies) {
-        this.home = home;
         this.modules = modules;
         this.supervisor = supervisor;
         this.bootStarts = bootStarts;
@@ -47,7 +43,9 @@ public final class VolumeWatch implements ProblemBoard.Source {
         for (String name : modules.configured()) {
             ModuleConfig config = supervisor.runs(name) ? null : modules.readable(name);
             List<WrongVolume> wrong =
-                    config == null ? List.of() : Volumes.inspect(home.module(name), config).wrong();
+                    config == null
+                            ? List.of()
+                            : Volumes.inspect(modules.home(name), config).wrong();
             if (!wrong.equals(last.getOrDefault(name, List.of()))) {
                 last.put(name, wrong);
                 log(name, wrong);
@@ -63,7 +61,7 @@ public final class VolumeWatch implements ProblemBoard.Source {
 
     private void log(String module, List<WrongVolume> wrong) {
         for (WrongVolume volume : wrong) {
-            try (var log = new ModuleLog(home.module(module).log())) {
+            try (var log = new ModuleLog(modules.home(module).log())) {
                 log.write(Message.PRINT_EVENT.line(volume.explanation()).from("safeadmin"), 0);
             }
         }

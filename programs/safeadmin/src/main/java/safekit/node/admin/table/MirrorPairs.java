@@ -26,7 +26,6 @@ import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterFiles;
 import safekit.node.cluster.ClusterMembers;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.PairFile;
 
@@ -38,7 +37,6 @@ import safekit.node.setup.PairFile;
 public final class MirrorPairs {
     private static final System.Logger LOG = System.getLogger(MirrorPairs.class.getName());
 
-    private final Home home;
     private final Modules modules;
     private final ClusterCommands cluster;
     private final ClusterMembers members;
@@ -63,12 +61,7 @@ public final class MirrorPairs {
      * @param changed is run by a thread of its own when a module has other nodes than before
      */
     public MirrorPairs(
-            Home home,
-            Modules modules,
-            ClusterCommands cluster,
-            ClusterMembers members,
-            Runnable changed) {
-        this.home = home;
+            Modules modules, ClusterCommands cluster, ClusterMembers members, Runnable changed) {
         this.modules = modules;
         this.cluster = cluster;
         this.members = members;
@@ -104,7 +97,7 @@ public final class MirrorPairs {
         boolean news = false;
         // The previous safeadmin may have ended before it stored the new names in the pairs.
         ClusterConfig before =
-                known == null ? new ClusterFiles(home.cluster()).readFormer() : known;
+                known == null ? new ClusterFiles(modules.home().cluster()).readFormer() : known;
         if (before != null && !before.equals(applied.config())) {
             rename(ClusterChange.of(before, applied.config()), applied.ownNode());
         }
@@ -112,7 +105,7 @@ public final class MirrorPairs {
         for (String name : modules.configured()) {
             ModuleConfig config = modules.readable(name);
             Heart heart = config == null ? null : config.heart();
-            news |= heart != null && update(home.module(name), heart, applied);
+            news |= heart != null && update(modules.home(name), heart, applied);
         }
         return news;
     }
@@ -120,10 +113,10 @@ public final class MirrorPairs {
     /** Updates the stored pairs, because a renamed node remains a member of them. */
     private void rename(ClusterChange change, String own) throws IOException {
         for (String name : modules.configured()) {
-            PairFile kept = PairFile.read(home.module(name));
+            PairFile kept = PairFile.read(modules.home(name));
             List<String> nodes = MirrorPair.renamed(kept.nodes(), change, own);
             if (!nodes.equals(kept.nodes())) {
-                new PairFile(nodes, kept.obstacle()).write(home.module(name));
+                new PairFile(nodes, kept.obstacle()).write(modules.home(name));
             }
         }
     }
@@ -184,7 +177,7 @@ public final class MirrorPairs {
         if (applied != null) {
             List<String> nodes = applied.config().nodes();
             for (String name : modules.configured()) {
-                PairFile kept = PairFile.read(home.module(name));
+                PairFile kept = PairFile.read(modules.home(name));
                 if (kept.obstacle().isEmpty() && kept.nodes().contains(applied.ownNode())) {
                     String other = other(kept, applied.ownNode());
                     if (nodes.contains(other)) {
@@ -232,7 +225,7 @@ public final class MirrorPairs {
 
     /** Why the module cannot run with another node yet; null when it can. */
     public @Nullable String obstacle(String module) throws IOException {
-        String obstacle = PairFile.read(home.module(module)).obstacle();
+        String obstacle = PairFile.read(modules.home(module)).obstacle();
         return obstacle.isEmpty() ? null : obstacle;
     }
 }

@@ -18,7 +18,6 @@ import safekit.node.admin.install.Modules;
 import safekit.node.admin.supervision.Endings;
 import safekit.node.admin.supervision.MembershipPublisher;
 import safekit.node.admin.supervision.StartMark;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.problem.ProblemFile;
@@ -32,7 +31,6 @@ import safekit.node.store.GenerationFile;
 public final class ModuleConditions {
     private static final System.Logger LOG = System.getLogger(ModuleConditions.class.getName());
 
-    private final Home home;
     private final Modules modules;
     private final MembershipPublisher membership;
     private final BiConsumer<Map<String, String>, List<Problem>> publisher;
@@ -46,14 +44,12 @@ public final class ModuleConditions {
     private final Map<String, List<Problem>> stopCauses = new ConcurrentSkipListMap<>();
 
     public ModuleConditions(
-            Home home,
             Modules modules,
             MembershipPublisher membership,
             BiConsumer<Map<String, String>, List<Problem>> publisher,
             Endings endings,
             ProblemBoard board) {
         this.board = board;
-        this.home = home;
         this.modules = modules;
         this.membership = membership;
         this.publisher = publisher;
@@ -130,19 +126,19 @@ public final class ModuleConditions {
         }
         String refusal = membership.startRefusal(module);
         if (refusal != null) {
-            return Condition.startRefused(copy(home.module(module)), refusal);
+            return Condition.startRefused(copy(modules.home(module)), refusal);
         }
         Condition known = stopped.get(module);
         if (known != null
                 && known.end() == Condition.End.BY_ITSELF
-                && !StartMark.of(home.module(module)).isSet()) {
+                && !StartMark.of(modules.home(module)).isSet()) {
             stopped.remove(module); // An administrator has confirmed the end with a stop.
         }
         return stopped.computeIfAbsent(module, this::ended);
     }
 
     private Condition ended(String module) {
-        ModuleHome place = home.module(module);
+        ModuleHome place = modules.home(module);
         stopCauses.remove(module);
         if (endings.wasShutDown(place)) {
             return Condition.shutDown(copy(place));

@@ -20,7 +20,6 @@ import safekit.node.admin.install.ModuleContexts;
 import safekit.node.admin.install.Modules;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.SecondaryAddresses;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 import safekit.node.setup.PairFile;
@@ -32,10 +31,9 @@ import safekit.node.setup.PairFile;
  * @param running the modules that run
  * @param before the cluster that is applied now
  */
-public record ClusterEffects(
-        Home home, Modules modules, List<String> running, @Nullable Cluster before) {
+public record ClusterEffects(Modules modules, List<String> running, @Nullable Cluster before) {
     public ClusterEffects(DaemonContext context, @Nullable Cluster before) {
-        this(context.home(), context.modules(), context.supervisor().running(), before);
+        this(context.modules(), context.supervisor().running(), before);
     }
 
     /** Why {@code -G} on this node would refuse the change; null if it would not. */
@@ -109,7 +107,7 @@ public record ClusterEffects(
         var effects = new TreeMap<String, ClusterEffect>();
         for (String name : modules.configured()) {
             ModuleConfig config = modules.readable(name);
-            ModuleHome module = home.module(name);
+            ModuleHome module = modules.home(name);
             ClusterEffect effect = config == null ? null : effect(module, config, next, ownNode);
             boolean matters =
                     effect != null
@@ -129,12 +127,11 @@ public record ClusterEffects(
         ModuleContext now =
                 before == null
                         ? null
-                        : ModuleContexts.of(
-                                home, modules, module, before.config(), before.ownNode());
+                        : ModuleContexts.of(modules, module, before.config(), before.ownNode());
         return ClusterEffect.of(
                 config,
                 now,
-                ModuleContexts.of(home, modules, module, next, ownNode),
+                ModuleContexts.of(modules, module, next, ownNode),
                 ClusterEffect.pairIn(
                         config.heart(),
                         before == null ? null : before.config(),

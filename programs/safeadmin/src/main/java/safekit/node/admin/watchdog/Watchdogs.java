@@ -26,7 +26,6 @@ import safekit.core.ha.protection.WatchdogTimer;
 import safekit.core.ha.protection.WatchdogTimer.Action;
 import safekit.linux.concurrent.PeriodicTask;
 import safekit.node.admin.install.Modules;
-import safekit.node.home.Home;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.script.ApplicationMark;
 
@@ -40,7 +39,6 @@ public final class Watchdogs implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Path SYSFS = Path.of("/sys");
 
-    private final Home home;
     private final Modules modules;
     private final Supplier<List<String>> started;
     private final ProblemBoard board;
@@ -58,9 +56,7 @@ public final class Watchdogs implements AutoCloseable {
     /**
      * @param started the modules that run or restart, and that nobody has asked to stop
      */
-    public Watchdogs(
-            Home home, Modules modules, Supplier<List<String>> started, ProblemBoard board) {
-        this.home = home;
+    public Watchdogs(Modules modules, Supplier<List<String>> started, ProblemBoard board) {
         this.modules = modules;
         this.started = started;
         this.board = board;
@@ -181,7 +177,7 @@ public final class Watchdogs implements AutoCloseable {
 
         Watched(String name) {
             this.name = name;
-            mark = new ApplicationMark(home.module(name));
+            mark = new ApplicationMark(modules.home(name));
         }
 
         void update(long now) throws IOException {
@@ -198,7 +194,7 @@ public final class Watchdogs implements AutoCloseable {
         private void readConfiguration() throws IOException {
             FileTime modified;
             try {
-                modified = Files.getLastModifiedTime(home.module(name).safeconf());
+                modified = Files.getLastModifiedTime(modules.home(name).safeconf());
             } catch (NoSuchFileException beingReplaced) {
                 return;
             }

@@ -41,7 +41,7 @@ public record InitHandlers(DaemonContext context, FirstModule creation) {
     }
 
     private void check(Call call) throws IOException, CommandFailed {
-        var checks = new LocalChecks(context.home(), context.modules());
+        var checks = new LocalChecks(context.modules());
         if (call.has(InitOperations.MODULE)) {
             checks.checkName(Modules.valid(call.get(InitOperations.MODULE)));
         }

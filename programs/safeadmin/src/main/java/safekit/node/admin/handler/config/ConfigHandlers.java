@@ -21,7 +21,7 @@ public record ConfigHandlers(
         Home home, Configurator configurator, Installer installer, DeliveryReceiver deliveries) {
     public void register(Handlers handlers) {
         var modules = new Modules(home);
-        var configuration = new Configuration(home, modules);
+        var configuration = new Configuration(modules);
         var history = new History(home);
         handlers.addAction(ModuleOperations.CONFIG, this::configure);
         handlers.addAction(ModuleOperations.DECONFIG, this::deconfigure);

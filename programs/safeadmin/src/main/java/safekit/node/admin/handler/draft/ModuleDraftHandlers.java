@@ -29,7 +29,6 @@ import safekit.core.config.module.PairChanges;
 import safekit.core.config.module.StaticChanges;
 import safekit.core.diagnostics.problem.Language;
 import safekit.node.admin.configure.ChangeTrial;
-import safekit.node.admin.configure.Services;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.CheckedConfiguration;
 import safekit.node.admin.install.Configuration;
@@ -49,7 +48,7 @@ import safekit.node.store.UserSetting;
 /**
  * Checks a userconfig.xml that need not be saved, and predicts what applying it would interrupt.
  */
-public record ModuleDraftHandlers(DaemonContext context, Services services) {
+public record ModuleDraftHandlers(DaemonContext context) {
     private static final String FILE = "userconfig.xml";
 
     public void register(Handlers handlers) {
@@ -75,7 +74,7 @@ public record ModuleDraftHandlers(DaemonContext context, Services services) {
     private ChangeTrial trial(Call call, ModuleConfig next, boolean changesStartScripts)
             throws IOException, CommandFailed {
         return new ChangeTrial(
-                services,
+                context,
                 call.module(),
                 next,
                 changesStartScripts,
@@ -101,12 +100,7 @@ public record ModuleDraftHandlers(DaemonContext context, Services services) {
         Cluster cluster = context.cluster().required();
         ModuleContext surroundings =
                 ModuleContexts.of(
-                        context.home(),
-                        context.modules(),
-                        call.module(),
-                        id,
-                        cluster.config(),
-                        cluster.ownNode());
+                        context.modules(), call.module(), id, cluster.config(), cluster.ownNode());
         CheckedConfiguration checked =
                 CheckedConfiguration.draft(
                         context.home(), surroundings, FILE, content, scripts, call.environment());

@@ -51,7 +51,7 @@ public final class StatusHandlers {
 
     public StatusHandlers(DaemonContext context) {
         this.context = context;
-        current = new CurrentMembers(context.client()::askText);
+        current = new CurrentMembers(context.client());
     }
 
     public void register(Handlers handlers) {

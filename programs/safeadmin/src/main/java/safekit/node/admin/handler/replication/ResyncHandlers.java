@@ -57,9 +57,8 @@ public record ResyncHandlers(DaemonContext context) {
     }
 
     /** Like {@code rfs open}, for a caller that writes beneath the write protection. */
-    public static void invalidateLogs(Supervisor supervisor, ModuleHome module)
-            throws IOException, CommandFailed {
-        whileStopped(supervisor, module, () -> change(module, PolicyTransitions::opened));
+    public void invalidateLogs(ModuleHome module) throws IOException, CommandFailed {
+        whileStopped(module, () -> change(module, PolicyTransitions::opened));
     }
 
     private void close(Call call) throws IOException, CommandFailed {
@@ -194,11 +193,7 @@ public record ResyncHandlers(DaemonContext context) {
      */
     private void whileStopped(ModuleHome module, ExclusiveWork work)
             throws IOException, CommandFailed {
-        whileStopped(context.supervisor(), module, work);
-    }
-
-    private static void whileStopped(Supervisor supervisor, ModuleHome module, ExclusiveWork work)
-            throws IOException, CommandFailed {
+        Supervisor supervisor = context.supervisor();
         supervisor.whileStopped(
                 module.name(),
                 () -> {

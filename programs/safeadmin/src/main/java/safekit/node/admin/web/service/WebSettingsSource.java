@@ -23,7 +23,6 @@ import safekit.node.admin.web.account.Accounts;
 import safekit.node.admin.web.certificate.Certificates;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
-import safekit.node.home.Home;
 import safekit.node.web.PublicPages;
 
 /** Computes the settings that the web service follows. Thread-safe, and holds no lock. */
@@ -46,7 +45,7 @@ public final class WebSettingsSource {
     private volatile @Nullable WebConfig lastValid;
 
     public WebSettingsSource(
-            Home home, ClusterCommands cluster, Accounts accounts, Certificates certificates) {
+            ClusterCommands cluster, Accounts accounts, Certificates certificates) {
         this.cluster = cluster;
         this.accounts = accounts;
         this.certificates = certificates;

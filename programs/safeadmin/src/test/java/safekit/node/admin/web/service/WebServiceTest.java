@@ -55,9 +55,7 @@ class WebServiceTest {
         var entries = new SharedEntries(home);
         var cluster = new ClusterCommands(new ClusterFiles(home.cluster()), _ -> {});
         accounts = new Accounts(home, entries);
-        source =
-                new WebSettingsSource(
-                        home, cluster, accounts, new Certificates(home, cluster, entries));
+        source = new WebSettingsSource(cluster, accounts, new Certificates(home, cluster, entries));
         service = new WebService(home, source, presence);
     }
 
