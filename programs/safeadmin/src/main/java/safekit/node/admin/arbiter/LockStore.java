@@ -20,7 +20,6 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.LockOperations;
 import safekit.api.cluster.LockReply;
-import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.ha.protection.ArbiterLock;
@@ -175,7 +174,7 @@ public final class LockStore {
                 .about(module)
                 .with("error", why)
                 .with("directory", directory)
-                .fixedBy(Fix.run("df -h " + directory.getParent()));
+                .fixedBy("df -h " + directory.getParent());
     }
 
     /** Deletes the module's record. The next request creates a new one. */

@@ -374,7 +374,7 @@ final class DrillRun {
     private DrillStopped explained(Problem problem, PairWatch watch) {
         return new DrillStopped(
                 problem.with("evidence", watch.log().evidence(problem.node()))
-                        .fixedBy(Fix.on(problem.node(), "safekit log -m " + setup.module())));
+                        .fixedOnNodeBy("safekit log -m " + setup.module()));
     }
 
     private void warn(String text) {

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -25,7 +24,6 @@ import safekit.core.diagnostics.message.Level;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.concurrent.Deadline;
-import safekit.linux.concurrent.Interrupts;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
@@ -61,11 +59,11 @@ public record TimelineHandlers(DaemonContext context) {
                 answers.put(node, ask(node, call, limit));
             }
         }
-        return Interrupts.orFail("the other nodes", () -> merge(own, answers, limit));
+        return merge(own, answers, limit);
     }
 
     private static Timeline merge(Timeline own, Map<String, Future<Reply>> answers, int limit)
-            throws InterruptedException {
+            throws IOException {
         var changes = new ArrayList<>(own.changes());
         var missing = new ArrayList<MissingNode>();
         var clocks = new ArrayList<Timeline.Clock>();
@@ -73,8 +71,7 @@ public record TimelineHandlers(DaemonContext context) {
         Deadline deadline = Deadline.after(TIMEOUT);
         for (var answer : answers.entrySet()) {
             try {
-                long left = deadline.remainingNanos();
-                Reply reply = answer.getValue().get(left, TimeUnit.NANOSECONDS);
+                Reply reply = deadline.await(answer.getValue());
                 Timeline other = reply.timeline();
                 reply.clock(answer.getKey()).ifPresent(clocks::add);
                 changes.addAll(other.changes());

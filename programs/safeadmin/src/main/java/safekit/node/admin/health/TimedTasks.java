@@ -7,7 +7,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
@@ -38,7 +37,7 @@ public final class TimedTasks {
         Future<T> task = Threads.call("timed task: " + key, work);
         return () -> {
             try {
-                return task.get(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
+                return deadline.await(task);
             } catch (TimeoutException late) {
                 overdue.put(key, task);
                 throw new TimeoutException("no answer within %s ms".formatted(timeout.toMillis()));
@@ -47,9 +46,6 @@ public final class TimedTasks {
                 throw cause != null && cause.getClass() == IOException.class
                         ? new IOException(cause.getMessage(), failed)
                         : new IOException(String.valueOf(cause), failed);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted", e);
             }
         };
     }

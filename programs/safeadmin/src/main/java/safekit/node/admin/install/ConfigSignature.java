@@ -2,17 +2,14 @@ package safekit.node.admin.install;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeMap;
-import safekit.core.base.Check;
+import org.apache.commons.codec.digest.DigestUtils;
 import safekit.linux.file.FileTree;
 
 /**
@@ -29,11 +26,11 @@ public record ConfigSignature(String hex, long date) {
 
     /** Computes the signature of a configuration in this directory. */
     public static ConfigSignature of(Path directory) throws IOException {
-        MessageDigest all = sha256();
+        MessageDigest all = DigestUtils.getSha256Digest();
         long date = 0;
         for (Path file : files(directory)) {
             byte[] name = directory.relativize(file).toString().getBytes(StandardCharsets.UTF_8);
-            all.update(sha256().digest(name));
+            all.update(DigestUtils.sha256(name));
             all.update(content(file));
             date = Math.max(date, Files.getLastModifiedTime(file).toMillis() / 1000);
         }
@@ -63,16 +60,8 @@ public record ConfigSignature(String hex, long date) {
 
     /** The hash of a file. It is streamed, because it may be larger than safeadmin's memory. */
     static byte[] content(Path file) throws IOException {
-        MessageDigest digest = sha256();
-        Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-        return digest.digest();
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new Check.BrokenInvariant("every JDK has SHA-256: " + e.getMessage());
+        try (InputStream in = Files.newInputStream(file)) {
+            return DigestUtils.sha256(in);
         }
     }
 }

@@ -17,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import org.apache.commons.codec.digest.DigestUtils;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.api.config.FileContent;
@@ -57,7 +58,7 @@ public record EditableFiles(ModuleHome module) {
     }
 
     public static String signature(byte[] content) {
-        return HexFormat.of().formatHex(ConfigSignature.sha256().digest(content));
+        return DigestUtils.sha256Hex(content);
     }
 
     /** Creates or replaces a file atomically, if it still has the expected signature. */

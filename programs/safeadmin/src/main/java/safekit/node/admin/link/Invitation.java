@@ -1,16 +1,13 @@
 package safekit.node.admin.link;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
+import org.apache.commons.codec.digest.DigestUtils;
 import safekit.api.catalog.ClusterOperations;
 import safekit.api.catalog.InitOperations;
-import safekit.core.base.Check;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.wire.ClusterKey;
 import safekit.linux.concurrent.Deadline;
@@ -71,14 +68,7 @@ final class Invitation implements Answer.Handler {
     /** Derives the key from a code, ignoring dashes, spaces and case. */
     static ClusterKey key(String code) {
         String signs = code.toUpperCase(Locale.ROOT).replaceAll("[^0-9A-Z]", "");
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return ClusterKey.of(
-                    digest.digest(
-                            ("safekit invitation " + signs).getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new Check.BrokenInvariant("every JDK has SHA-256: " + e.getMessage());
-        }
+        return ClusterKey.of(DigestUtils.sha256("safekit invitation " + signs));
     }
 
     @Override

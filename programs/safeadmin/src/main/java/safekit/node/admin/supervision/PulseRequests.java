@@ -4,16 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import safekit.linux.concurrent.Deadline;
-import safekit.linux.concurrent.Interrupts;
 import safekit.linux.concurrent.Threads;
 
 /** Asks module processes for their conditions, all at once and with a timeout. */
@@ -44,24 +41,18 @@ public final class PulseRequests {
         try {
             for (var each : requests.entrySet()) {
                 String module = each.getKey();
-                var answer = Interrupts.orFail(module, () -> await(each.getValue(), deadline));
-                answers.put(module, answer.orElseGet(() -> late.apply(module)));
+                try {
+                    answers.put(module, deadline.await(each.getValue()));
+                } catch (TimeoutException unresponsive) {
+                    answers.put(module, late.apply(module));
+                }
             }
             return answers;
+        } catch (ExecutionException bug) {
+            throw new IllegalStateException("asking a module process", bug);
         } finally {
             // The interrupt closes the connection of a request that still waits.
             requests.values().forEach(request -> request.cancel(true));
-        }
-    }
-
-    private static Optional<String> await(Future<String> request, Deadline deadline)
-            throws InterruptedException {
-        try {
-            return Optional.of(request.get(deadline.remainingNanos(), TimeUnit.NANOSECONDS));
-        } catch (TimeoutException unresponsive) {
-            return Optional.empty();
-        } catch (ExecutionException bug) {
-            throw new IllegalStateException("asking a module process", bug);
         }
     }
 

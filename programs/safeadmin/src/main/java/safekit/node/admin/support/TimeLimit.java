@@ -1,6 +1,7 @@
 package safekit.node.admin.support;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.sql.SQLException;
@@ -8,7 +9,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -38,14 +38,13 @@ record TimeLimit(Duration limit, Deadline end) {
         var task = Threads.call("collector task", work);
         return () -> {
             try {
-                return task.get(end.remainingNanos(), TimeUnit.NANOSECONDS);
+                return end.await(task);
             } catch (TimeoutException _) {
                 throw new CommandFailed(
                         Code.TIMEOUT, "no answer within %d s".formatted(limit.toSeconds()));
             } catch (ExecutionException e) {
                 throw failure(Objects.requireNonNullElse(e.getCause(), e));
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
+            } catch (InterruptedIOException _) {
                 throw new CommandFailed(Code.CANCELLED, "interrupted");
             }
         };

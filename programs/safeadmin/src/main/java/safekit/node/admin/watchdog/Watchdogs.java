@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.network.Watchdog;
-import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
@@ -216,7 +215,7 @@ public final class Watchdogs implements AutoCloseable {
             if (device != null
                     && (device.code() == ProblemCode.WATCHDOG_UNUSABLE
                             || action != Action.EXPIRE)) {
-                return List.of(device.in(name).fixedBy(Fix.run(WatchdogDriver.SHOW_SETTINGS)));
+                return List.of(device.in(name).fixedBy(WatchdogDriver.SHOW_SETTINGS));
             }
             if (action != Action.EXPIRE) {
                 return List.of();
@@ -230,7 +229,7 @@ public final class Watchdogs implements AutoCloseable {
                                     resets ? phrase("watchdog.resets") : phrase("watchdog.logs"))
                             .with("mode", resets ? "" : "(mode=\"log\")")
                             .with("seconds", current.timeout().toSeconds())
-                            .fixedBy(Fix.run("safekit stop -m " + name)));
+                            .fixedBy("safekit stop -m " + name));
         }
     }
 }

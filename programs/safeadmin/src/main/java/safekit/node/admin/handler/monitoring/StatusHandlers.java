@@ -15,7 +15,6 @@ import safekit.api.catalog.SuggestedCommands;
 import safekit.api.monitoring.ClusterStatus;
 import safekit.api.monitoring.NodeStatus;
 import safekit.api.monitoring.PassedDrill;
-import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
@@ -203,7 +202,7 @@ public final class StatusHandlers {
                                 .on(self)
                                 .in(name)
                                 .with("file", context.home().module(name).userconfig())
-                                .fixedBy(Fix.run("safekit config -m " + name)));
+                                .fixedBy("safekit config -m " + name));
             }
         }
         return problems;

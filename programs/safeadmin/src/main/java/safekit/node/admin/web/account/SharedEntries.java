@@ -12,7 +12,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
 import safekit.api.account.EncodedEntries;
 import safekit.api.catalog.AccountOperations;
 import safekit.api.catalog.ClusterOperations;
@@ -33,11 +32,6 @@ public final class SharedEntries implements AutoCloseable {
     private final EntryExchange exchange;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile @Nullable Cluster cluster;
-
-    /** The entries of a node that exchanges them with no other. */
-    public SharedEntries(Home home) {
-        this(home, new Alone());
-    }
 
     /** Contacts no node by itself before {@link #start}. */
     public SharedEntries(Home home, Peers peers) {
@@ -204,22 +198,5 @@ public final class SharedEntries implements AutoCloseable {
     @Override
     public void close() {
         exchange.close();
-    }
-
-    private record Alone() implements Peers {
-        @Override
-        public Members members() {
-            return Members.NONE;
-        }
-
-        @Override
-        public List<String> online() {
-            return List.of();
-        }
-
-        @Override
-        public String exchange(String node, String state) throws CommandFailed {
-            throw new CommandFailed(Problem.Code.NOT_FOUND, "there is no node " + node);
-        }
     }
 }

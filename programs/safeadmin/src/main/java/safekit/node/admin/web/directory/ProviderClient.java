@@ -4,6 +4,7 @@ import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.ProxySelector;
 import java.net.URI;
@@ -14,13 +15,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.linux.client.HttpCaller;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 
 /**
@@ -53,7 +54,7 @@ final class ProviderClient {
         HttpRequest converted = convert(request);
         var exchange = Threads.call("OpenID provider", () -> exchange(converted));
         try {
-            return exchange.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            return Deadline.after(Duration.ofSeconds(TIMEOUT_SECONDS)).await(exchange);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof ConnectException) {
                 throw unusable("no connection to " + url.getAuthority());
@@ -64,8 +65,7 @@ final class ProviderClient {
                     : failure;
         } catch (TimeoutException _) {
             throw unusable(url + " did not answer within " + TIMEOUT_SECONDS + " s");
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        } catch (InterruptedIOException _) {
             throw new CommandFailed(Code.CANCELLED, "the login was interrupted");
         } finally {
             exchange.cancel(true);

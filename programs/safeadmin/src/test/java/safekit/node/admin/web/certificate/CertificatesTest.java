@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import safekit.api.Progress;
 import safekit.api.web.CertificateReport;
+import safekit.node.admin.web.account.NoPeers;
 import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.home.Home;
 import safekit.node.local.Reporter;
@@ -44,7 +45,7 @@ class CertificatesTest {
         conf = Files.createDirectories(directory.resolve("web/conf"));
         openssl = new Openssl(directory);
         names = new ServerNames(home, () -> null);
-        shared = new SharedEntries(home);
+        shared = new SharedEntries(home, new NoPeers());
         certificates = new Certificates(names, shared, openssl, this::now);
     }
 

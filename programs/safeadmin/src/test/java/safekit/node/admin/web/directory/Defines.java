@@ -7,6 +7,7 @@ import java.util.Map;
 import safekit.core.web.InvalidLine;
 import safekit.core.web.WebConfig;
 import safekit.node.admin.web.account.Accounts;
+import safekit.node.admin.web.account.NoPeers;
 import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.home.Home;
 
@@ -23,7 +24,7 @@ final class Defines {
         Path directory = Files.createDirectories(safe.resolve("web/conf"));
         Files.writeString(directory.resolve("httpd.conf"), text(method, defines));
         Home home = new Home(safe, safe.resolve("var"));
-        return new Accounts(home, new SharedEntries(home));
+        return new Accounts(home, new SharedEntries(home, new NoPeers()));
     }
 
     private static String text(String method, Map<String, String> defines) {

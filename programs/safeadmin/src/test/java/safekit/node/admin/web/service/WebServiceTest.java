@@ -24,6 +24,7 @@ import safekit.linux.file.FileTree;
 import safekit.linux.process.ProcessIdentity;
 import safekit.node.admin.service.ServiceControl;
 import safekit.node.admin.web.account.Accounts;
+import safekit.node.admin.web.account.NoPeers;
 import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.admin.web.certificate.Certificates;
 import safekit.node.cluster.ClusterCommands;
@@ -52,7 +53,7 @@ class WebServiceTest {
         Files.createDirectories(home.bin());
         Files.createDirectories(home.safe().resolve("web/conf"));
         launcher("exec tail --pid=%s -f /dev/null".formatted(ProcessHandle.current().pid()));
-        var entries = new SharedEntries(home);
+        var entries = new SharedEntries(home, new NoPeers());
         var cluster = new ClusterCommands(new ClusterFiles(home.cluster()), _ -> {});
         accounts = new Accounts(home, entries);
         source = new WebSettingsSource(cluster, accounts, new Certificates(home, cluster, entries));
