@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -35,6 +34,7 @@ import safekit.node.admin.configure.ProtectionCheck;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.Delivery;
 import safekit.node.admin.install.Modules;
+import safekit.node.admin.install.OptionalFiles;
 import safekit.node.admin.link.NodeSession;
 import safekit.node.admin.operation.Call;
 import safekit.node.home.ModuleHome;
@@ -244,18 +244,9 @@ public record ArbiterChange(DaemonContext context, Buckets buckets) {
     }
 
     private static boolean isWorking(ModuleHome module, long sinceMicros) throws IOException {
-        if (!Files.exists(module.resources())) {
-            return false;
-        }
-        try {
-            return ResourceStore.current(module.resources()).stream()
-                    .filter(each -> each.name().equals(Protection.ARBITER_LOCK))
-                    .anyMatch(
-                            each ->
-                                    each.dateMicros() >= sinceMicros
-                                            && WORKING.contains(each.value()));
-        } catch (SQLException e) {
-            throw new IOException(module.resources() + " cannot be read: " + e.getMessage(), e);
-        }
+        return OptionalFiles.rows(module.resources(), ResourceStore::current).stream()
+                .filter(each -> each.name().equals(Protection.ARBITER_LOCK))
+                .anyMatch(
+                        each -> each.dateMicros() >= sinceMicros && WORKING.contains(each.value()));
     }
 }

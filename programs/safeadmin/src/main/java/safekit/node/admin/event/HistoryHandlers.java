@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.EnumSet;
 import java.util.List;
@@ -25,6 +24,7 @@ import safekit.core.diagnostics.message.Level;
 import safekit.core.diagnostics.support.Redactor;
 import safekit.core.ha.script.Userlog;
 import safekit.node.admin.install.Modules;
+import safekit.node.admin.install.OptionalFiles;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.DateArgument;
 import safekit.node.admin.operation.Handlers;
@@ -65,7 +65,8 @@ public record HistoryHandlers(Modules modules) {
                         from == null ? Long.MIN_VALUE : DateArgument.firstMicros(from, zone),
                         until == null ? Long.MAX_VALUE : DateArgument.lastMicros(until, zone));
         List<LogEntry> entries =
-                read(modules.required(call.module()).log(), f -> ModuleLog.select(f, selection));
+                OptionalFiles.rows(
+                        modules.required(call.module()).log(), f -> ModuleLog.select(f, selection));
         boolean more = entries.size() > limit;
         List<LogMessage> lines =
                 entries.stream()
@@ -92,7 +93,7 @@ public record HistoryHandlers(Modules modules) {
         String name = call.get(EventOperations.RESOURCE);
         long before = Objects.requireNonNullElse(call.find(EventOperations.BEFORE), Long.MAX_VALUE);
         List<ResourceStore.HistoryEntry> entries =
-                read(
+                OptionalFiles.rows(
                         modules.required(call.module()).resources(),
                         file -> ResourceStore.history(file, name, "", before, limit + 1));
         return new ResourceHistory(
@@ -121,23 +122,10 @@ public record HistoryHandlers(Modules modules) {
         return limit;
     }
 
-    /** Reads rows from a database. */
-    interface Query<T> {
-        List<T> run(Path file) throws SQLException;
-    }
-
-    /** Runs a query. A module that has never run has no database, and so no rows. */
-    static <T> List<T> read(Path file, Query<T> query) throws IOException {
-        try {
-            return Files.exists(file) ? query.run(file) : List.of();
-        } catch (SQLException e) {
-            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
-        }
-    }
-
     /** Reads a script's output. Only the module's log names the file, never the caller. */
     static ScriptLog script(ModuleHome module, long lineId) throws IOException, CommandFailed {
-        List<LogEntry> found = read(module.log(), log -> ModuleLog.withId(log, lineId));
+        List<LogEntry> found =
+                OptionalFiles.rows(module.log(), log -> ModuleLog.withId(log, lineId));
         String name = found.isEmpty() ? null : Userlog.fileOf(found.getFirst().line());
         if (name == null) {
             throw new CommandFailed(

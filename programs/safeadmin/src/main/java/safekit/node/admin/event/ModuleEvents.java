@@ -17,6 +17,7 @@ import safekit.api.event.Event;
 import safekit.core.base.DisplayState;
 import safekit.core.diagnostics.message.Level;
 import safekit.node.admin.install.Modules;
+import safekit.node.admin.install.OptionalFiles;
 import safekit.node.admin.supervision.ProcessListener;
 import safekit.node.event.EventBuffer;
 import safekit.node.event.StoreEvents;
@@ -214,7 +215,7 @@ public final class ModuleEvents implements ProcessListener, AutoCloseable {
                 home.module(module).log(), file -> ModuleLog.last(file, MAX_REPLAYED_LINES, true));
     }
 
-    private static <T> List<T> readOrWarn(Path file, HistoryHandlers.Query<T> query) {
+    private static <T> List<T> readOrWarn(Path file, OptionalFiles.Query<T> query) {
         try {
             return Files.exists(file) ? query.run(file) : List.of();
         } catch (SQLException e) {

@@ -26,6 +26,7 @@ import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.install.OptionalFiles;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.operation.Json;
@@ -133,11 +134,11 @@ public record TimelineHandlers(DaemonContext context) {
             String time = time(entry.dateMicros());
             changes.add(new Change(time, node, entry.state(), entry.id(), cause, null));
         }
-        HistoryHandlers.Query<ResourceStore.HistoryEntry> deaths =
+        OptionalFiles.Query<ResourceStore.HistoryEntry> deaths =
                 file ->
                         ResourceStore.history(
                                 file, StoreEvents.STATE, "safeadmin", Long.MAX_VALUE, limit + 1);
-        for (var entry : HistoryHandlers.read(module.resources(), deaths)) {
+        for (var entry : OptionalFiles.rows(module.resources(), deaths)) {
             ResourceStore.Assignment stop = entry.assignment();
             changes.add(new Change(time(stop.dateMicros()), node, stop.value(), null, null, null));
         }
@@ -165,7 +166,7 @@ public record TimelineHandlers(DaemonContext context) {
         var selection =
                 new ModuleLog.Selection(
                         null, null, limit, EnumSet.allOf(Level.class), "", message.key());
-        return HistoryHandlers.read(module.log(), file -> ModuleLog.select(file, selection));
+        return OptionalFiles.rows(module.log(), file -> ModuleLog.select(file, selection));
     }
 
     private static String time(long micros) {

@@ -7,6 +7,7 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.StreamSupport;
 
@@ -34,5 +35,19 @@ public final class OptionalFiles {
     /** The text of a file. Bytes that are not UTF-8 are replaced. */
     public static String text(Path file) throws IOException {
         return Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
+    }
+
+    /** Reads rows from a database. */
+    public interface Query<T> {
+        List<T> run(Path file) throws SQLException;
+    }
+
+    /** Runs a query. A module that has never run has no database, and so no rows. */
+    public static <T> List<T> rows(Path file, Query<T> query) throws IOException {
+        try {
+            return Files.exists(file) ? query.run(file) : List.of();
+        } catch (SQLException e) {
+            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+        }
     }
 }

@@ -15,7 +15,6 @@
  *       with directories that are no longer replicated.
  *   <li>{@link safekit.node.admin.install.ActiveTree}: swaps the active configuration in one step.
  *   <li>{@link safekit.node.admin.install.CommandScript}: scripts that belong to commands.
- *   <li>{@link safekit.node.admin.install.PortList}: {@code module getports}.
  *   <li>{@link safekit.node.admin.install.ConfigSignature}: says whether two configurations are the
  *       same.
  * </ul>

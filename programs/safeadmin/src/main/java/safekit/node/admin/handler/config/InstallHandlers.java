@@ -5,9 +5,11 @@ import static safekit.api.catalog.ModuleOperations.TEMPLATE;
 import static safekit.api.catalog.ModuleOperations.UPLOAD;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem.Code;
@@ -17,12 +19,14 @@ import safekit.api.config.ModuleIdList;
 import safekit.api.config.ModuleNames;
 import safekit.api.config.Ports;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.network.Farm;
+import safekit.core.config.module.network.Heart;
+import safekit.core.config.module.network.ModulePorts;
 import safekit.node.admin.configure.Installer;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.delivery.DeliveryReceiver;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Installation;
-import safekit.node.admin.install.PortList;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.cluster.Cluster;
@@ -32,6 +36,7 @@ import safekit.node.home.ModuleHome;
 public record InstallHandlers(
         DaemonContext context, Installer installer, DeliveryReceiver deliveries) {
     private static final int DEFAULT_CLUSTER_PORT = 4800;
+    private static final int WEB_CONSOLE_PORT = 9010;
 
     public void register(Handlers handlers) {
         handlers.add(ModuleOperations.INSTALL, this::install);
@@ -109,7 +114,28 @@ public record InstallHandlers(
                     "a module id is between 1 and " + Installation.LARGEST_ID);
         }
         Cluster applied = context.cluster().current();
-        return PortList.of(
+        return portList(
                 applied == null ? DEFAULT_CLUSTER_PORT : applied.config().port(), id, config);
+    }
+
+    /** A module's ports. Without a configuration, those of a mirror with replication. */
+    private static Ports portList(int clusterPort, int moduleId, @Nullable ModuleConfig config) {
+        List<Ports.Port> ports = new ArrayList<>();
+        ports.add(new Ports.Port("safeadmin", "port", "UDP", clusterPort));
+        ports.add(new Ports.Port("webconsole", "port", "TCP", WEB_CONSOLE_PORT));
+        Heart heart = config == null ? null : config.heart();
+        Farm farm = config == null ? null : config.farm();
+        if (heart != null || config == null) {
+            int port = heart == null ? ModulePorts.heartbeat(moduleId) : heart.port(moduleId);
+            ports.add(new Ports.Port("heart", "port", "UDP", port));
+        }
+        if (farm != null) {
+            ports.add(new Ports.Port("farm", "port", "UDP", farm.port(moduleId)));
+        }
+        if (heart != null || config == null) {
+            int port = ModulePorts.replication(moduleId);
+            ports.add(new Ports.Port("rfs", "safenfs_port", "TCP", port));
+        }
+        return new Ports(ports);
     }
 }
