@@ -1,7 +1,6 @@
 package safekit.linux.client;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -138,7 +136,7 @@ public final class KeptConnection implements AutoCloseable {
 
     private static <T> T await(Future<T> result, Duration limit) throws IOException {
         try {
-            return result.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return Deadline.after(limit).await(result);
         } catch (TimeoutException e) {
             throw new IOException("no answer within " + limit.toMillis() + " ms", e);
         } catch (ExecutionException e) {
@@ -156,9 +154,6 @@ public final class KeptConnection implements AutoCloseable {
                                 Objects.requireNonNullElse(other.getMessage(), other.toString());
                     },
                     e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
         }
     }
 

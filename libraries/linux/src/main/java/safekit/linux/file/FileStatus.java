@@ -46,10 +46,6 @@ public final class FileStatus {
         return (mode & TYPE) == 0040000;
     }
 
-    public boolean isFile() {
-        return (mode & TYPE) == 0100000;
-    }
-
     /** Nanoseconds since the epoch. */
     public long atime() {
         return atimeSeconds * 1_000_000_000 + atimeNanos;

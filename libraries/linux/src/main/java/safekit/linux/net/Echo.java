@@ -90,7 +90,7 @@ public final class Echo implements AutoCloseable {
         question.put((byte) version.question).position(HEADER);
         question.put(nonce);
         if (version.equals(Version.FOUR)) { // The kernel does it for version 6.
-            question.putShort(2, checksum(question.array()));
+            question.putShort(2, NeighborFrame.checksum(question.array()));
         }
         MemorySegment address = address(host);
         MemorySegment.copy(
@@ -144,17 +144,6 @@ public final class Echo implements AutoCloseable {
         return received.length == at + HEADER + NONCE
                 && (received[at] & 255) == version.answer
                 && Arrays.equals(received, at + HEADER, received.length, nonce, 0, NONCE);
-    }
-
-    /** The checksum of RFC 1071. */
-    private static short checksum(byte[] message) {
-        var words = ByteBuffer.wrap(message);
-        int sum = 0;
-        while (words.hasRemaining()) {
-            sum += words.getShort() & 0xffff;
-        }
-        sum = (sum & 0xffff) + (sum >>> 16);
-        return (short) ~(sum + (sum >>> 16));
     }
 
     @Override

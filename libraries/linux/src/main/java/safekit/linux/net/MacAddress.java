@@ -1,5 +1,6 @@
 package safekit.linux.net;
 
+import java.math.BigInteger;
 import java.util.HexFormat;
 
 /** An Ethernet address, its six bytes in the low 48 bits. */
@@ -17,11 +18,7 @@ public record MacAddress(long bits) {
 
     /** The address in six bytes from {@code offset}. */
     public static MacAddress of(byte[] bytes, int offset) {
-        long bits = 0;
-        for (int i = 0; i < LENGTH; i++) {
-            bits = (bits << 8) | (bytes[offset + i] & 0xFF);
-        }
-        return new MacAddress(bits);
+        return new MacAddress(new BigInteger(1, bytes, offset, LENGTH).longValue());
     }
 
     /** Reads {@code 5a:fe:01:02:03:04}, in either case. */

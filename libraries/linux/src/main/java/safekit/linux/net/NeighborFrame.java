@@ -63,7 +63,8 @@ final class NeighborFrame {
     private static byte[] frame(
             MacAddress own, byte[] source, byte[] destination, ByteBuffer message) {
         int length = message.capacity();
-        message.putShort(2, checksum(source, destination, message));
+        byte[] lengthAndProtocol = ByteBuffer.allocate(8).putInt(length).putInt(ICMP).array();
+        message.putShort(2, checksum(source, destination, lengthAndProtocol, message.array()));
         ByteBuffer frame = ByteBuffer.allocate(MESSAGE + length);
         frame.put(group(destination).bytes()).put(own.bytes());
         frame.putShort((short) PacketSocket.IPV6);
@@ -72,22 +73,19 @@ final class NeighborFrame {
         return frame.array();
     }
 
-    private static short checksum(byte[] source, byte[] destination, ByteBuffer message) {
-        long sum = (long) message.capacity() + ICMP;
-        sum += words(ByteBuffer.wrap(source)) + words(ByteBuffer.wrap(destination));
-        sum += words(message.duplicate().clear());
+    /** The Internet checksum (RFC 1071) over these parts, each of an even length. */
+    static short checksum(byte[]... parts) {
+        long sum = 0;
+        for (byte[] part : parts) {
+            var words = ByteBuffer.wrap(part);
+            while (words.hasRemaining()) {
+                sum += Short.toUnsignedInt(words.getShort());
+            }
+        }
         while (sum >>> 16 != 0) {
             sum = (sum & 0xFFFF) + (sum >>> 16);
         }
         return (short) ~sum;
-    }
-
-    private static long words(ByteBuffer bytes) {
-        long sum = 0;
-        while (bytes.hasRemaining()) {
-            sum += Short.toUnsignedInt(bytes.getShort());
-        }
-        return sum;
     }
 
     /**

@@ -21,7 +21,6 @@ public final class Errno {
     public static final int EINVAL = 22;
     public static final int ENFILE = 23;
     public static final int EMFILE = 24;
-    public static final int ENOTTY = 25;
     public static final int EFBIG = 27;
     public static final int ENOSPC = 28;
     public static final int EROFS = 30;
@@ -36,7 +35,6 @@ public final class Errno {
     public static final int EOPNOTSUPP = 95;
     public static final int EADDRNOTAVAIL = 99;
     public static final int ECONNABORTED = 103;
-    public static final int ENOTCONN = 107;
     public static final int ESTALE = 116;
     public static final int EDQUOT = 122;
 

@@ -82,9 +82,7 @@ final class TableExchange {
     void publish(MemberTable own, long now) {
         List<Bytes> parts = TableCodec.split(own);
         var share = new Share(++version, parts.size(), own, now);
-        for (int i = 0; i < share.parts.length; i++) {
-            share.parts[i] = parts.get(i);
-        }
+        Arrays.setAll(share.parts, parts::get);
         shares.put(self, share);
         sendAt = now;
     }

@@ -23,7 +23,7 @@ import safekit.node.socket.HostNames;
  * answered by the member that the farm has agreed on. One thread does that work. Any other thread
  * may call the methods. Those that throw wait for their result.
  */
-final class Balancer implements FarmLink.Listener {
+final class Balancer {
     private static final long CHECK_MILLIS = 250;
     private static final int CHECKS_PER_REPAIR = 4;
     private static final Duration COUNT_INTERVAL = Duration.ofSeconds(10);
@@ -222,10 +222,10 @@ final class Balancer implements FarmLink.Listener {
         thread.close();
     }
 
-    // ---- what the link says
+    // ---- called by the link on the transport's thread; these must return at once
 
-    @Override
-    public void install(View next, long alive) {
+    /** Puts an agreed view into effect, then confirms it. Bit n of {@code alive} is node n. */
+    void install(View next, long alive) {
         thread.run(
                 () -> {
                     view = next;
@@ -268,8 +268,8 @@ final class Balancer implements FarmLink.Listener {
         }
     }
 
-    @Override
-    public void heard(int node, List<Neighbour> interfaces) {
+    /** A node's interfaces on the networks of the virtual addresses have changed. */
+    void interfacesChanged(int node, List<Neighbour> interfaces) {
         thread.run(
                 () -> {
                     neighbours.put(node, interfaces);
@@ -279,8 +279,8 @@ final class Balancer implements FarmLink.Listener {
                 });
     }
 
-    @Override
-    public void lostNode(int node) {
+    /** The node with this number has timed out on all networks. */
+    void lostNode(int node) {
         listener.log(Message.NODE_CONTACT_LOST.line(setup.nodes().get(node)));
         listener.log(Message.FARM_NODE_UNREACHABLE.line(setup.nodes().get(node)));
         // Views tell only of members. The clients of another node must hear that it is gone, too.
@@ -293,8 +293,7 @@ final class Balancer implements FarmLink.Listener {
                 });
     }
 
-    @Override
-    public void log(LogLine line) {
+    void log(LogLine line) {
         listener.log(line);
     }
 

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.balance.Neighbour;
 import safekit.core.ha.balance.PinnedConnection;
@@ -30,50 +29,27 @@ import safekit.node.member.MembershipTransport;
  */
 final class FarmLink implements MembershipTransport.Listener {
 
-    /**
-     * Receives what the link learns of the other members, on the transport's thread. Its methods
-     * must return at once.
-     */
-    interface Listener {
-        /**
-         * The members agreed on this view. The listener puts it into effect and then calls {@link
-         * MembershipTransport#installed}.
-         *
-         * @param alive the living nodes, bit n = node n
-         */
-        void install(View view, long alive);
-
-        /** A node has other interfaces than before on the networks of the virtual addresses. */
-        void heard(int node, List<Neighbour> interfaces);
-
-        /** The node with this number was silent for too long on all networks. */
-        void lostNode(int node);
-
-        /** Writes a line to the module's log. */
-        void log(LogLine line);
-    }
-
     /** How often the conversation calls {@link #turn} in each pulse of the membership. */
     private static final int TURNS = 2;
 
     private final FarmSetup setup;
-    private final Listener listener;
+    private final Balancer balancer;
     private final MembershipTransport transport;
     private final AddressSearch search;
     private final PinnedConnectionExchange exchange;
     private final Map<Integer, List<Neighbour>> places = new TreeMap<>();
     private volatile long living;
 
-    /** Nodes and reasons that were told to the listener. Only for the transport's thread. */
+    /** Nodes and reasons that were already logged. Only for the transport's thread. */
     private final Set<String> logged = new HashSet<>();
 
     /**
      * Sends nothing before {@link #start}. Looks up names, which may take seconds. That must come
      * first: a node that asks nobody hears nobody, and would take all clients.
      */
-    FarmLink(FarmSetup setup, Listener listener) throws IOException {
+    FarmLink(FarmSetup setup, Balancer balancer) throws IOException {
         this.setup = setup;
-        this.listener = listener;
+        this.balancer = balancer;
         int pulses = setup.conversation().membership().leaderLost();
         exchange = new PinnedConnectionExchange(this::say, TURNS * pulses);
         List<String> _ = setup.addresses().look();
@@ -131,13 +107,13 @@ final class FarmLink implements MembershipTransport.Listener {
 
     @Override
     public void install(View view, long alive) {
-        listener.install(view, alive);
+        balancer.install(view, alive);
     }
 
     @Override
     public void heard(int node, List<Neighbour> interfaces) {
         if (!interfaces.equals(places.put(node, interfaces))) {
-            listener.heard(node, interfaces);
+            balancer.interfacesChanged(node, interfaces);
         }
     }
 
@@ -160,12 +136,12 @@ final class FarmLink implements MembershipTransport.Listener {
 
     @Override
     public void lostNode(int node) {
-        listener.lostNode(node);
+        balancer.lostNode(node);
     }
 
     @Override
     public void lostPeer(String address) {
-        listener.log(Message.PEER_CONTACT_LOST.line(address));
+        balancer.log(Message.PEER_CONTACT_LOST.line(address));
     }
 
     @Override
@@ -178,7 +154,7 @@ final class FarmLink implements MembershipTransport.Listener {
                         && refusal.isSignOfLife()
                         && logged.add(name + " " + refusal.reason())) {
                     String why = Mismatch.ofFarmMember(name, refusal);
-                    listener.log(Message.PRINT_EVENT.line(why).from("vipd"));
+                    balancer.log(Message.PRINT_EVENT.line(why).from("vipd"));
                 }
             }
         }

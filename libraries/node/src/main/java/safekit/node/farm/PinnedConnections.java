@@ -59,7 +59,7 @@ final class PinnedConnections {
         for (int group = 0; group < holding.size(); group++) {
             owners.add(new Maps.Owners(holding.get(group), winning.get(group)));
         }
-        Claims claims = claims(owners);
+        Claims claims = new Claims(plans, owners);
         var together = new LinkedHashSet<>(all);
         together.addAll(claims.of(addresses.connections(self), all));
         all = claims.settled(together);
@@ -67,17 +67,13 @@ final class PinnedConnections {
 
     /** The connections that this node tells the others while traffic moves as in this view. */
     List<PinnedConnection> claimed(View view) throws IOException {
-        return claims(groups.owners(view)).of(addresses.connections(self), all);
+        return new Claims(plans, groups.owners(view)).of(addresses.connections(self), all);
     }
 
     /** Replaces all connections by those that the nodes have told each other. */
     void gathered(View view, List<PinnedConnection> own, List<PinnedConnection> others) {
         var together = new ArrayList<>(own);
         together.addAll(others);
-        all = claims(groups.owners(view)).settled(together);
-    }
-
-    private Claims claims(List<Maps.Owners> owners) {
-        return new Claims(plans, owners);
+        all = new Claims(plans, groups.owners(view)).settled(together);
     }
 }

@@ -181,9 +181,8 @@ record SharedNetwork(
         if (!holder.mac().isEmpty()) {
             return holder.mac().toLowerCase(Locale.ROOT);
         }
-        long end = addresses.getFirst().literal().low();
-        return "5a:fe:%02x:%02x:%02x:%02x"
-                .formatted((end >> 24) & 255, (end >> 16) & 255, (end >> 8) & 255, end & 255);
+        long end = addresses.getFirst().literal().low() & 0xFFFF_FFFFL;
+        return new MacAddress(0x5AFE_0000_0000L | end).toString();
     }
 
     /** How this address is set on the interface. */

@@ -10,13 +10,10 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.diagnostics.problem.Text;
 import safekit.linux.client.TlsTrust;
@@ -97,18 +94,13 @@ final class ModuleProbe implements Probe {
      * (PEM) are read each time, because they may be renewed.
      */
     private Socket secure(Socket open, String host) throws IOException {
-        try (InputStream in = Files.newInputStream(authorities)) {
-            var trusted = CertificateFactory.getInstance("X.509").generateCertificates(in);
+        try {
+            var trusted = TlsTrust.certificates(Files.readAllBytes(authorities));
             if (trusted.isEmpty()) {
                 throw new IOException(authorities + " has no certificate");
             }
             var sockets = TlsTrust.context(trusted).getSocketFactory();
-            var socket = (SSLSocket) sockets.createSocket(open, host, open.getPort(), true);
-            SSLParameters parameters = socket.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            socket.setSSLParameters(parameters);
-            socket.startHandshake();
-            return socket;
+            return TlsTrust.handshake(sockets, open, host, "HTTPS");
         } catch (GeneralSecurityException unusable) {
             throw new IOException(authorities + " cannot be used", unusable);
         }
