@@ -144,9 +144,9 @@ public final class ReplicatedDirectories implements Closeable {
     }
 
     /** Copies all replicated files to a quarantine; see {@link FirstResyncQuarantine#save}. */
-    public void saveOwnFiles(LongFunction<QuarantineRequest> orders, BooleanSupplier cancelled)
+    public void saveOwnFiles(LongFunction<QuarantineRequest> requests, BooleanSupplier cancelled)
             throws IOException {
-        new FirstResyncQuarantine(tree(), cancelled).save(orders);
+        new FirstResyncQuarantine(tree(), cancelled).save(requests);
     }
 
     /** The replicated part of the trees below the mounts, for {@link ReplicationEngine}. */

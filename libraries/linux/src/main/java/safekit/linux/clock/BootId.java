@@ -9,7 +9,8 @@ import java.security.NoSuchAlgorithmException;
 import safekit.linux.sys.ProcFile;
 
 /**
- * Tells one boot of the host from another: 64 bits of the SHA-256 of the kernel's random boot id.
+ * Distinguishes one boot of the host from another: 64 bits of the SHA-256 of the kernel's random
+ * boot id.
  *
  * <p>When the environment variable {@value #OVERRIDE} is set, the file that it names is read
  * instead, whatever its content: that is how several lab hosts on one kernel have boots of their

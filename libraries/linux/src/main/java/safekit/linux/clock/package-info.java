@@ -1,5 +1,5 @@
 /**
  * The two facts about time that decisions rest on: {@link safekit.linux.clock.BootClock}, which
- * counts suspended time too, and {@link safekit.linux.clock.BootId}, which tells boots apart.
+ * counts suspended time too, and {@link safekit.linux.clock.BootId}, which distinguishes boots.
  */
 package safekit.linux.clock;

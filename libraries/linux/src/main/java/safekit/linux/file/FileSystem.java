@@ -8,7 +8,7 @@ import safekit.linux.sys.Memory;
 import safekit.linux.sys.Scratch;
 
 /**
- * The file systems whose files can be replicated, by the type that statfs(2) tells. The type is
+ * The file systems whose files can be replicated, by the type that statfs(2) reports. The type is
  * needed because the form of a file handle does not tell them apart: ZFS writes handles like tmpfs,
  * and FUSE like xfs, with another meaning.
  */
@@ -58,7 +58,7 @@ enum FileSystem {
     }
 
     /**
-     * Says why files cannot be replicated on a file system of this type, as statfs(2) tells it;
+     * Says why files cannot be replicated on a file system of this type, as statfs(2) reports it;
      * empty when they can.
      */
     static String problemOfType(long type) {

@@ -32,10 +32,10 @@ public final class LowerTree implements Closeable {
     private static final int BASE = OpenFlags.NO_FOLLOW | OpenFlags.CLOSE_ON_EXEC;
     private static final int REFERENCE = OpenFlags.PATH | BASE;
     private static final int PARENT = OpenFlags.PATH | OpenFlags.DIRECTORY | BASE;
-    private static final int KEPT_DIRECTORIES = 64;
+    private static final int CACHED_DIRECTORIES = 64;
 
-    /** Directories that are kept open use at most 1 / PART_KEPT of the limit of open files. */
-    private static final int PART_KEPT = 32;
+    /** Directories that are kept open use at most 1 / CACHE_DIVISOR of the limit of open files. */
+    private static final int CACHE_DIVISOR = 32;
 
     // While a new file gets the inode number of a removed one, the kernel says ENOMEM where it
     // means ESTALE (iget_locked of 6.18): it is asked again until the new file is made.
@@ -49,7 +49,7 @@ public final class LowerTree implements Closeable {
     private volatile boolean cacheLies;
     private final OpenDirectories directories =
             new OpenDirectories(
-                    (int) Math.min(KEPT_DIRECTORIES, ResourceLimits.openFiles() / PART_KEPT));
+                    (int) Math.min(CACHED_DIRECTORIES, ResourceLimits.openFiles() / CACHE_DIVISOR));
 
     private LowerTree(int top, int mount, HandleFormat format, InodeId root) {
         this.top = top;

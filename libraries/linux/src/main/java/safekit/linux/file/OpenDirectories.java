@@ -25,12 +25,12 @@ final class OpenDirectories {
         }
     }
 
-    private final int most;
-    private final Map<InodeId, Directory> kept = new LinkedHashMap<>(16, 0.75f, true);
+    private final int capacity;
+    private final Map<InodeId, Directory> cache = new LinkedHashMap<>(16, 0.75f, true);
 
     /** Keeps at most {@code most} directories open. */
-    OpenDirectories(int most) {
-        this.most = most;
+    OpenDirectories(int capacity) {
+        this.capacity = capacity;
     }
 
     /**
@@ -38,7 +38,7 @@ final class OpenDirectories {
      * #release}.
      */
     synchronized @Nullable Directory take(InodeId file) {
-        Directory directory = kept.get(file);
+        Directory directory = cache.get(file);
         if (directory != null) {
             directory.users++;
         }
@@ -51,12 +51,12 @@ final class OpenDirectories {
      */
     synchronized Directory keep(InodeId file, int descriptor) {
         var directory = new Directory(descriptor);
-        Directory former = kept.put(file, directory);
+        Directory former = cache.put(file, directory);
         if (former != null) { // Another thread opened the same directory meanwhile.
             drop(former);
         }
-        if (kept.size() > most) {
-            var eldest = kept.values().iterator();
+        if (cache.size() > capacity) {
+            var eldest = cache.values().iterator();
             drop(eldest.next());
             eldest.remove();
         }
@@ -73,8 +73,8 @@ final class OpenDirectories {
      * afterwards.
      */
     synchronized void close() {
-        kept.values().forEach(this::drop);
-        kept.clear();
+        cache.values().forEach(this::drop);
+        cache.clear();
     }
 
     private void drop(Directory directory) {

@@ -145,7 +145,8 @@ record AttributeRequests(MountState served, FileRequests files) {
         int result = apply(x, descriptor, valid, owner);
         x.describeAttributes(descriptor);
         if (result < 0 && hasSteps(valid)) {
-            // The owner may have changed before the mode was refused: the sink tells what is now.
+            // The owner may have changed before the mode was refused: the sink sends the current
+            // state.
             return x.commit(0, result);
         }
         return x.commit(result < 0 ? result : answered(x));

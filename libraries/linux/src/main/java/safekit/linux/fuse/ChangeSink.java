@@ -1,7 +1,7 @@
 package safekit.linux.fuse;
 
 /**
- * The file system tells a sink about each change of the tree, and the sink decides when the
+ * The file system notifies a sink of each change of the tree, and the sink decides when the
  * application is answered. On a primary the sink is the replication.
  *
  * <p>Both methods are called on the worker thread that serves the request, under a lock that orders

@@ -163,7 +163,7 @@ final class Exchange {
         }
     }
 
-    /** Tells the sink the end of the change and gives it the answer to send. */
+    /** Notifies the sink of the end of the change and gives it the answer to send. */
     int commit(int result) {
         int errno = result < 0 ? -result : 0;
         return commit(errno, result);
@@ -177,7 +177,7 @@ final class Exchange {
         return commit(errno, prepare(result));
     }
 
-    /** Tells the sink the end of the change and gives it this reply. */
+    /** Notifies the sink of the end of the change and gives it this reply. */
     int commit(int errno, Reply reply) {
         changing = false;
         served.sink.after(change, errno, reply);
@@ -192,7 +192,7 @@ final class Exchange {
         return reply;
     }
 
-    /** Tells the sink the end of a change that is only a part of the request. */
+    /** Notifies the sink of the end of a change that is only a part of the request. */
     void commitPart(int result) {
         int _ = commit(result < 0 ? -result : 0, Reply.SILENT);
     }

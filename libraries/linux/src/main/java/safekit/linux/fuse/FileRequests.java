@@ -242,7 +242,7 @@ record FileRequests(MountState served) {
     }
 
     /**
-     * Whether the caller belongs to this group. The request tells one group only; the others are
+     * Whether the caller belongs to this group. The request reports one group only; the others are
      * read from /proc.
      */
     private static boolean isMember(Exchange x, int group) {

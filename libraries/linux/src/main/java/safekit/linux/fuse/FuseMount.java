@@ -79,8 +79,8 @@ public final class FuseMount implements Closeable {
      * @param directory absolute, without symlinks: the one that {@code tree} has open
      * @param module name for /proc/mounts
      * @param tree stays the caller's: closed after this mount
-     * @param failures is told when the kernel's requests can no longer be read; a bug goes to the
-     *     last handler of uncaught exceptions instead, which must end the process
+     * @param failures is notified when the kernel's requests can no longer be read; a bug goes to
+     *     the last handler of uncaught exceptions instead, which must end the process
      */
     public static FuseMount mount(
             Path directory,

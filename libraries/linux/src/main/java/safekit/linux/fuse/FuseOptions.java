@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param cacheTime how long the kernel keeps names and attributes; long, for nobody else changes
  *     the tree
  * @param requestTimeout after which the kernel ends the connection when a request is not answered,
- *     so that no application waits forever (Linux 6.15; it looks every 15 s): the last resort, and
+ *     so that no application waits forever (Linux 6.15; it checks every 15 s): the last resort, and
  *     therefore longer than any wait of ours; 1 second to 18 hours
  * @param maximumWrite bytes of the greatest write that is one change: the kernel cuts greater ones;
  *     4096 to {@link #LARGEST_WRITE}

@@ -5,7 +5,7 @@ package safekit.linux.fuse;
  * 32).
  */
 final class InitFlags {
-    /** SETXATTR has a longer header, which tells what an ACL takes from the mode. */
+    /** SETXATTR has a longer header, which reports what an ACL takes from the mode. */
     static final int SETXATTR_EXT = 1 << 29;
 
     /**

@@ -8,8 +8,8 @@ import safekit.linux.sys.Files;
 import safekit.linux.sys.Memory;
 
 /**
- * Remembers which inodes the kernel knows, with their generation and how often we told it of each
- * (it later says how many of these to forget). Open addressing in slots of 16 bytes, at most three
+ * Remembers which inodes the kernel knows, with their generation and how often we returned each (it
+ * later says how many of these to forget). Open addressing in slots of 16 bytes, at most three
  * quarters of them used. Outside of Java's heap: how many there are is the kernel's choice, and no
  * number of them may end the process. Thread-safe.
  *
@@ -20,8 +20,8 @@ final class InodeTable implements AutoCloseable {
     private static final int UNKNOWN = -1;
 
     /**
-     * An inode of which the kernel was told this many times is never forgotten, because its count
-     * cannot grow any more.
+     * An inode that was returned to the kernel this many times is never forgotten, because its
+     * count cannot grow any more.
      */
     private static final int COUNTLESS = Integer.MAX_VALUE;
 
@@ -59,7 +59,7 @@ final class InodeTable implements AutoCloseable {
         return inode(slot) == 0 ? UNKNOWN : Memory.intAt(slot + GENERATION) & 0xffffffffL;
     }
 
-    /** Lowers the count of how often the kernel was told of this inode; at 0 the table drops it. */
+    /** Lowers the kernel's lookup count of this inode; at 0 the table drops it. */
     void forget(long inode, long times) {
         Integer pin = unpinned(inode, times);
         if (pin != null) {

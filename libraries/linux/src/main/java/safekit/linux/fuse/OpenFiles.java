@@ -30,8 +30,8 @@ final class OpenFiles {
 
     /**
      * Returns this new descriptor, or closes it and returns ENFILE when too many files are open: a
-     * new descriptor gets the lowest free number, so its number tells. A negated errno is returned
-     * as it is.
+     * new descriptor gets the lowest free number, so its number shows how many are in use. A
+     * negated errno is returned as it is.
      */
     int limited(int descriptor) {
         if (descriptor < most) {

@@ -37,7 +37,7 @@ final class Session {
     private final Consumer<Throwable> failures;
     private final CountDownLatch running;
 
-    /** Opens the device. {@code failures} is told when it can no longer be read. */
+    /** Opens the device. {@code failures} is notified when it can no longer be read. */
     Session(MountState served, Consumer<Throwable> failures) throws IOException {
         this.served = served;
         this.failures = failures;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Finds the supplementary groups of a process, which requests do not tell. */
+/** Finds the supplementary groups of a process, which requests do not show. */
 final class SupplementaryGroups {
     private static final String LINE = "Groups:";
 

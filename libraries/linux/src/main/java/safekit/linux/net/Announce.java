@@ -6,9 +6,10 @@ import java.net.InetAddress;
 import java.util.Collection;
 
 /**
- * Tells the neighbours that an address is here now, so that their caches change at once: gratuitous
- * ARP request and reply for IPv4, an unsolicited neighbour advertisement for IPv6. One frame can be
- * lost: the caller repeats it (two or three times within a second, and by {@code arpreroute}).
+ * Announces to the neighbours that an address is here now, so that their caches change at once:
+ * gratuitous ARP request and reply for IPv4, an unsolicited neighbour advertisement for IPv6. One
+ * frame can be lost: the caller repeats it (two or three times within a second, and by {@code
+ * arpreroute}).
  */
 public final class Announce {
     private Announce() {}
@@ -46,8 +47,8 @@ public final class Announce {
             for (MacAddress each : neighbours) {
                 socket.send(
                         six
-                                ? NeighborFrame.telling(link.mac(), used, address, each)
-                                : ArpFrame.telling(link.mac(), used, address, each));
+                                ? NeighborFrame.unicastAnnouncement(link.mac(), used, address, each)
+                                : ArpFrame.unicastAnnouncement(link.mac(), used, address, each));
             }
         }
     }

@@ -35,7 +35,7 @@ final class ArpFrame {
      *
      * @param claimed MAC address that the neighbour shall use
      */
-    static byte[] telling(
+    static byte[] unicastAnnouncement(
             MacAddress own, MacAddress claimed, InetAddress address, MacAddress neighbour) {
         byte[] frame = frame(claimed, REQUEST, number(address), MacAddress.NONE, number(address));
         return PacketSocket.addressed(frame, neighbour, own);

@@ -47,9 +47,9 @@ final class NeighborFrame {
 
     /**
      * Builds the frame of {@link #announcement} for one neighbour only; see {@link
-     * ArpFrame#telling}.
+     * ArpFrame#unicastAnnouncement}.
      */
-    static byte[] telling(
+    static byte[] unicastAnnouncement(
             MacAddress own, MacAddress claimed, InetAddress address, MacAddress neighbour) {
         return PacketSocket.addressed(announcement(claimed, address), neighbour, own);
     }

@@ -94,7 +94,7 @@ final class SourceRoutes {
             header[9] = 0;
             header[10] = 0;
             header[11] = 0;
-            // The kernel tells both a next hop object and its gateway, but accepts only one.
+            // The kernel shows both a next hop object and its gateway, but accepts only one.
             attributes.remove(CACHE_INFO).remove(NEXT_HOP_OBJECT);
             attributes.put(SOURCE, address.getAddress());
             if (header[0] == FAMILY_6) {

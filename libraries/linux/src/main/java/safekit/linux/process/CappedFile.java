@@ -27,7 +27,7 @@ public final class CappedFile {
             }
         } catch (IOException ignored) {
             // A file that was removed or a sick disk must not end the watch over the script: the
-            // limit is tried again at the next look.
+            // limit is tried again at the next check.
         }
     }
 }

@@ -110,7 +110,7 @@ public final class RunningScript {
         Deadline end = Deadline.after(script.grace());
         while (!end.hasPassed() && (process.isAlive() || ProcessGroup.alive(process.pid()))) {
             if (process.waitFor(KILL_POLL_INTERVAL)) {
-                // Only processes that the script started are left. Nothing tells their end.
+                // Only processes that the script started are left. Nothing shows their end.
                 Poll.sleep(KILL_POLL_INTERVAL);
             }
         }

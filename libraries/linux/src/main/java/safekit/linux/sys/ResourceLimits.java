@@ -2,7 +2,7 @@ package safekit.linux.sys;
 
 import java.lang.invoke.MethodHandle;
 
-/** Reads and raises limits of this process, and tells the size of a page. */
+/** Reads and raises limits of this process, and returns the size of a page. */
 public final class ResourceLimits {
     private static final int OPEN_FILES = 7;
     private static final int PAGE_SIZE = 30;

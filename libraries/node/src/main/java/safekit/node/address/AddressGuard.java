@@ -49,7 +49,7 @@ final class AddressGuard {
     private volatile boolean failing;
     private volatile boolean assigned = true;
 
-    /** Looks after addresses that were set with this lifetime, until {@link #close}. */
+    /** Guards addresses that were set with this lifetime, until {@link #close}. */
     AddressGuard(
             List<VirtualAddress> addresses,
             Duration lifetime,

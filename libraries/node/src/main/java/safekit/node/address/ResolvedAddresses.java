@@ -25,7 +25,7 @@ public final class ResolvedAddresses {
      */
     public static Map<String, InetAddress> resolve(ModuleHome home, VirtualIp vip)
             throws IOException {
-        Map<String, InetAddress> resolved = kept(home, vip);
+        Map<String, InetAddress> resolved = stored(home, vip);
         var names = new TreeMap<String, String>();
         for (HostAddress each : addresses(vip)) {
             if (each.isName()) {
@@ -39,7 +39,7 @@ public final class ResolvedAddresses {
             }
         }
         if (!names.isEmpty()) {
-            kept(home).put(names);
+            stored(home).put(names);
         }
         return resolved;
     }
@@ -48,11 +48,11 @@ public final class ResolvedAddresses {
      * The addresses that the last process stored. Names that it could not look up are left out;
      * their addresses were never set.
      */
-    static Map<String, InetAddress> kept(ModuleHome home, VirtualIp vip) throws IOException {
+    static Map<String, InetAddress> stored(ModuleHome home, VirtualIp vip) throws IOException {
         var resolved = new TreeMap<String, InetAddress>();
-        StoredValues kept = kept(home);
+        StoredValues stored = stored(home);
         for (HostAddress each : addresses(vip)) {
-            String literal = each.isName() ? kept.text(each.host(), "") : each.host();
+            String literal = each.isName() ? stored.text(each.host(), "") : each.host();
             if (!literal.isEmpty()) {
                 resolved.put(each.host(), InetAddress.ofLiteral(literal));
             }
@@ -67,7 +67,7 @@ public final class ResolvedAddresses {
                 .toList();
     }
 
-    private static StoredValues kept(ModuleHome home) throws IOException {
+    private static StoredValues stored(ModuleHome home) throws IOException {
         return StoredValues.open(home.userVar().resolve("addresses"));
     }
 }

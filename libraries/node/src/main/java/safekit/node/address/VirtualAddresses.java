@@ -117,7 +117,7 @@ public final class VirtualAddresses implements Addresses {
      */
     public static VirtualAddresses left(ModuleHome home, VirtualIp vip, Consumer<LogLine> log)
             throws IOException {
-        return new VirtualAddresses(vip, ResolvedAddresses.kept(home, vip), log);
+        return new VirtualAddresses(vip, ResolvedAddresses.stored(home, vip), log);
     }
 
     /**

@@ -50,7 +50,7 @@ public final class ClusterCommands {
     /** Decides whether this node can change to another cluster. */
     @FunctionalInterface
     public interface Admission {
-        /** Tells what the other cluster would change here. Throws when that is not possible. */
+        /** Reports what the other cluster would change here. Throws when that is not possible. */
         void admit(ClusterConfig next, String ownNode) throws IOException, CommandFailed;
     }
 

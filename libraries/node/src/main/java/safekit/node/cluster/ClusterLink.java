@@ -98,7 +98,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
         transport.routes(found);
     }
 
-    /** Tells the other nodes this table of own modules from now on. */
+    /** Publishes this table of the local modules from now on. */
     void publish(MemberTable own) {
         transport.post(() -> exchange.publish(own, System.nanoTime()));
     }
@@ -114,7 +114,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
     }
 
     /**
-     * The names of the living nodes, as their leader told them all. {@link #BEHIND} stands before
+     * The names of the living nodes, as their leader announced them. {@link #BEHIND} stands before
      * the name of a node on which the module may run and cannot be in this cluster yet.
      */
     List<String> members(String module) {
@@ -236,14 +236,14 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
             others = exchange.others();
             MemberTable now = others.get(part.about());
             if (before != null && now != null) {
-                tellChanges(before, now, here);
+                logChanges(before, now, here);
             }
             here.seen();
         }
     }
 
     /** Logs which modules of a node have changed. */
-    static void tellChanges(MemberTable before, MemberTable now, ClusterMembers.Surroundings here) {
+    static void logChanges(MemberTable before, MemberTable now, ClusterMembers.Surroundings here) {
         for (String module : now.changedSince(before)) {
             here.changed(CommandLogLine.moduleStateChanged(module, now.confinfo().node()));
         }
@@ -282,12 +282,12 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
 
     @Override
     public void all(TableCodec.Part part) {
-        transport.say(datagram(part));
+        transport.transmit(datagram(part));
     }
 
     @Override
     public void one(int node, TableCodec.Part part) {
-        transport.say(node, datagram(part));
+        transport.transmit(node, datagram(part));
     }
 
     @Override

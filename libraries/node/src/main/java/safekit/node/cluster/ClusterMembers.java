@@ -77,35 +77,35 @@ public final class ClusterMembers implements AutoCloseable {
         }
     }
 
-    /** Tells the other nodes this table of own modules from now on. */
+    /** Publishes this table of the local modules from now on. */
     public synchronized void publish(MemberTable table) {
         if (own != null) {
-            ClusterLink.tellChanges(own, table, here);
+            ClusterLink.logChanges(own, table, here);
         }
         own = table;
-        tellBehind();
+        republish();
     }
 
     /** Publishes which running modules cannot move to this cluster yet. */
-    public synchronized void tellBehind() {
+    public synchronized void republish() {
         if (own != null && link != null) {
             MemberTable now = own.behind(here.behind(link.id()));
             link.publish(now.conditions(conditions).problems(problems).maintenance(maintenance));
         }
     }
 
-    /** Tells the other nodes in words how the modules of this node are, and its problems. */
+    /** Publishes the condition of this node's modules as text, and its problems. */
     public synchronized void tellConditions(Map<String, String> now, List<Problem> open) {
         problems = open;
         conditions = now;
-        tellBehind();
+        republish();
     }
 
-    /** Tells the other nodes about the maintenance of this node's modules. */
+    /** Publishes the maintenance state of this node's modules. */
     public synchronized void tellMaintenance(Map<String, String> announced) {
         if (!announced.equals(maintenance)) {
             maintenance = announced;
-            tellBehind();
+            republish();
         }
     }
 
@@ -115,7 +115,7 @@ public final class ClusterMembers implements AutoCloseable {
     }
 
     /**
-     * What a module is told about the cluster. First {@code up} when another node lives, else
+     * The cluster state that is sent to a module. First {@code up} when another node lives, else
      * {@code down}. Then the id of the applied cluster in hexadecimal digits. Then the names of its
      * living nodes, this one among them; a {@code !} stands before a node on which the module may
      * run and cannot be in that cluster yet. Then a line for each node whose module does not
@@ -156,7 +156,7 @@ public final class ClusterMembers implements AutoCloseable {
     }
 
     /**
-     * Whether each other node has told what it has, or is not there. For some seconds after the
+     * Whether each other node has sent its table, or is unreachable. For some seconds after the
      * start that is not known.
      */
     public synchronized boolean isSettled() {

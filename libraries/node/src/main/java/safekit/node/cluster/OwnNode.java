@@ -47,8 +47,8 @@ public final class OwnNode {
     }
 
     /**
-     * The names of the nodes that have one of these addresses. Only a single one tells who this
-     * machine is.
+     * The names of the nodes that have one of these addresses. This machine is identified only if
+     * there is exactly one.
      */
     static Set<String> candidates(ClusterConfig config, List<LocalAddress> addresses) {
         Set<String> names = new LinkedHashSet<>();

@@ -15,7 +15,7 @@ import safekit.core.protocol.wire.TableCodec;
 import safekit.core.protocol.wire.TableCodec.Part;
 
 /**
- * Collects the tables in which each node tells its modules. Each node sends its own table to all
+ * Collects the tables in which each node reports its modules. Each node sends its own table to all
  * others when it has changed, and once a second. When a node lives but its messages do not arrive
  * here, the other nodes pass its table on: each message says whose tables the sender lacks. Not
  * thread-safe.

@@ -45,11 +45,13 @@ public final class ProcessMonitor implements AutoCloseable {
         /**
          * Too few processes run, or too many.
          *
-         * @param again whether that was so at the last look, too
+         * @param again whether that was so at the last check, too
          */
         void failed(MonitoredProcess process, int running, boolean again);
 
-        /** The processes could not be counted. This is told again only when the reason changes. */
+        /**
+         * The processes could not be counted. This is reported again only when the reason changes.
+         */
         void unknown(String why);
     }
 
@@ -85,7 +87,7 @@ public final class ProcessMonitor implements AutoCloseable {
     }
 
     /**
-     * Looks at nothing before a class is active.
+     * Checks nothing before a class is active.
      *
      * @param eventLoop runs tasks in the event loop
      */

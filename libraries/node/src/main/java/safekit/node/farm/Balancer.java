@@ -122,7 +122,7 @@ final class Balancer {
         if (inherited == Mode.SERVING) {
             addresses.set(interfaces);
         }
-        keepOwn(); // Connections may have begun since the others were told.
+        keepOwn(); // Connections may have begun since the others were notified.
         rules.apply(wanted(), interfaces, true);
         mode = inherited;
         before = null;
@@ -283,7 +283,7 @@ final class Balancer {
     void lostNode(int node) {
         listener.log(Message.NODE_CONTACT_LOST.line(setup.nodes().get(node)));
         listener.log(Message.FARM_NODE_UNREACHABLE.line(setup.nodes().get(node)));
-        // Views tell only of members. The clients of another node must hear that it is gone, too.
+        // Views cover only members. The clients of another node must hear that it is gone, too.
         thread.run(
                 () -> {
                     pinned.only(~(1L << node));
@@ -312,7 +312,7 @@ final class Balancer {
         }
         toOthers().transport().installed(view);
         if (view.stage() == View.Stage.SETTLED && view.number() > 0) {
-            groups.tell(view, listener);
+            groups.reportShares(view, listener);
             clients.settled(view, neighbours);
         }
     }
@@ -331,13 +331,13 @@ final class Balancer {
         return new KernelRules.Wanted(view.stage(), groups.owners(view), pinned.all(), byNetwork);
     }
 
-    /** Tells the other nodes the interfaces and addresses of this one. */
+    /** Publishes this node's interfaces and addresses. */
     private void publishInterfaces(Interfaces interfaces) {
         List<Neighbour> now =
                 networks.stream().map(each -> each.own(each.link(interfaces))).toList();
         if (!now.equals(own)) {
             own = now;
-            toOthers().transport().tell(now);
+            toOthers().transport().advertise(now);
         }
     }
 

@@ -52,7 +52,7 @@ final class BalancerThread {
         } catch (IOException why) {
             failed.accept("" + why.getMessage());
         } catch (RuntimeException | Error bug) {
-            // An executor would tell nobody.
+            // An executor would swallow it.
             Thread self = Thread.currentThread();
             self.getUncaughtExceptionHandler().uncaughtException(self, bug);
         }

@@ -30,14 +30,16 @@ import safekit.node.socket.HostNames;
  * clients there. Then each node notifies those of its own clients that it knows. Not thread-safe.
  */
 final class ClientNotices {
-    /** After this time everybody is told again, because one frame can be lost. */
+    /** After this time the broadcast is repeated, because one frame can be lost. */
     private static final long ALL_AGAIN_MILLIS = 300;
 
-    /** At these times each node tells the clients that belong to it. */
+    /** At these times each node notifies the clients that belong to it. */
     private static final List<Long> OWN_MILLIS = List.of(600L, 1600L);
 
-    /** How long after a change the clients are told for the last time by {@link #OWN_MILLIS}. */
-    static final long TOLD_MILLIS = OWN_MILLIS.getLast();
+    /**
+     * How long after a change the clients are notified for the last time by {@link #OWN_MILLIS}.
+     */
+    static final long LAST_ANNOUNCEMENT_MILLIS = OWN_MILLIS.getLast();
 
     private final FarmSetup setup;
     private final List<SharedNetwork> networks;
@@ -59,16 +61,14 @@ final class ClientNotices {
     }
 
     /**
-     * Called when traffic begins to move. Clients are told nothing until {@link #settled}, because
+     * Called when traffic begins to move. Clients are not notified until {@link #settled}, because
      * a connection that begins meanwhile must stay with its node.
      */
     void moving() {
         moving = true;
     }
 
-    /**
-     * Called when the traffic has moved. Tells the clients if the members are others than before.
-     */
+    /** Called when the traffic has moved. Notifies the clients if the membership has changed. */
     void settled(View view, Map<Integer, List<Neighbour>> neighbours) {
         servers = neighbours.values().stream().flatMap(List::stream).toList();
         moving = false;
@@ -80,10 +80,10 @@ final class ClientNotices {
         boolean lost = before == 0 || (before & ~members) != 0;
         if (lost) {
             // At once, because the next change may cancel everything that is planned for later.
-            tell(members, networks, true);
-            later(ALL_AGAIN_MILLIS, () -> tell(view.members(), networks, true));
+            announce(members, networks, true);
+            later(ALL_AGAIN_MILLIS, () -> announce(view.members(), networks, true));
         }
-        OWN_MILLIS.forEach(at -> later(at, () -> tell(view.members(), networks, false)));
+        OWN_MILLIS.forEach(at -> later(at, () -> announce(view.members(), networks, false)));
         for (SharedNetwork network : networks) {
             InterfaceConfig pace = network.configured();
             if (pace.arpReroute()) {
@@ -95,8 +95,8 @@ final class ClientNotices {
 
     private void again(long of, SharedNetwork network, Deadline end) {
         if (of == members && !end.hasPassed()) {
-            tell(of, List.of(network), true);
-            later(OWN_MILLIS.getFirst(), () -> tell(of, List.of(network), false));
+            announce(of, List.of(network), true);
+            later(OWN_MILLIS.getFirst(), () -> announce(of, List.of(network), false));
             later(network.configured().arpInterval().toMillis(), () -> again(of, network, end));
         }
     }
@@ -105,7 +105,7 @@ final class ClientNotices {
      * Announces the virtual addresses to everybody, or to this node's own clients. When that fails,
      * it is as if the packet was lost.
      */
-    private void tell(long of, List<SharedNetwork> to, boolean everybody) {
+    private void announce(long of, List<SharedNetwork> to, boolean everybody) {
         if (moving || of != members) {
             return;
         }

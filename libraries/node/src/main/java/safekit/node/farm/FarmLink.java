@@ -29,7 +29,7 @@ import safekit.node.member.MembershipTransport;
  */
 final class FarmLink implements MembershipTransport.Listener {
 
-    /** How often the conversation calls {@link #turn} in each pulse of the membership. */
+    /** How often the transport calls {@link #turn} in each pulse of the membership. */
     private static final int TURNS = 2;
 
     private final FarmSetup setup;
@@ -51,8 +51,8 @@ final class FarmLink implements MembershipTransport.Listener {
         this.setup = setup;
         this.balancer = balancer;
         int pulses = setup.conversation().membership().leaderLost();
-        exchange = new PinnedConnectionExchange(this::say, TURNS * pulses);
-        List<String> _ = setup.addresses().look();
+        exchange = new PinnedConnectionExchange(this::sendTo, TURNS * pulses);
+        List<String> _ = setup.addresses().resolve();
         transport = new MembershipTransport("farm", setup.conversation(), Kind.CONNECTIONS, this);
         transport.routes(setup.addresses().known());
         search = new AddressSearch("farm names", setup.addresses(), transport::routes);
@@ -71,8 +71,7 @@ final class FarmLink implements MembershipTransport.Listener {
     /**
      * Tells the others which connections stay with this node in this view.
      *
-     * @param done receives the connections that stay with the others, on the thread of the
-     *     conversation
+     * @param done receives the connections that stay with the others, on the transport's thread
      */
     void keep(View view, List<PinnedConnection> own, Consumer<List<PinnedConnection>> done) {
         transport.post(() -> exchange.begin(view.number(), own, done));
@@ -94,13 +93,19 @@ final class FarmLink implements MembershipTransport.Listener {
         transport.close();
     }
 
-    private void say(int node, PinnedConnectionCodec.Said said) {
+    private void sendTo(int node, PinnedConnectionCodec.Said message) {
         MembershipTransport.Setup me = setup.conversation();
-        transport.say(
+        transport.transmit(
                 node,
                 (out, lan, sequence, seals) ->
                         PinnedConnectionCodec.datagram(
-                                out, me.identity(), lan, me.incarnation(), sequence, said, seals));
+                                out,
+                                me.identity(),
+                                lan,
+                                me.incarnation(),
+                                sequence,
+                                message,
+                                seals));
     }
 
     // ---- called by the transport

@@ -118,7 +118,7 @@ public record FarmSetup(
      * Name lookups may take seconds.
      */
     public void requireAddresses() throws UnknownHostException {
-        List<String> missing = addresses.look();
+        List<String> missing = addresses.resolve();
         if (!missing.isEmpty()) {
             throw new UnknownHostException("nodes of the farm have no address: " + missing);
         }

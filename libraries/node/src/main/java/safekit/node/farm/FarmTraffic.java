@@ -177,7 +177,8 @@ public final class FarmTraffic {
     }
 
     /**
-     * Tells when this node has its share of the traffic, after {@link #JOIN_MILLIS} at the latest.
+     * Calls back when this node has its share of the traffic, after {@link #JOIN_MILLIS} at the
+     * latest.
      */
     public void joined(Runnable whenDone) {
         await(new Wait(true, whenDone, Deadline.after(Duration.ofMillis(JOIN_MILLIS))));

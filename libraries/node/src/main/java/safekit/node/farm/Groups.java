@@ -10,14 +10,14 @@ import safekit.core.ha.farm.Preferences;
 import safekit.core.ha.farm.View;
 
 /**
- * Knows which node answers which clients in each load-balancing group, and tells the log and the
- * resources. Not thread-safe.
+ * Knows which node answers which clients in each load-balancing group, and reports that in the log
+ * and the resources. Not thread-safe.
  */
 final class Groups {
     private final FarmSetup setup;
     private final List<Group> groups;
     private final List<Preferences> preferences = new ArrayList<>();
-    private long told = -1;
+    private long reportedMembers = -1;
 
     Groups(FarmSetup setup) {
         this.setup = setup;
@@ -60,21 +60,21 @@ final class Groups {
                 .toList();
     }
 
-    /** Tells the share of this node when the members have changed. */
-    void tell(View view, FarmTraffic.Listener listener) {
-        if (view.members() == told) {
+    /** Reports the share of this node when the members have changed. */
+    void reportShares(View view, FarmTraffic.Listener listener) {
+        if (view.members() == reportedMembers) {
             return;
         }
-        told = view.members();
+        reportedMembers = view.members();
         boolean member = view.has(setup.self());
-        List<Buckets> owners = owners(told);
+        List<Buckets> owners = owners(reportedMembers);
         for (int group = 0; group < groups.size(); group++) {
             String name = groups.get(group).name();
             int buckets = owners.get(group).count(setup.self());
             long percent = Math.round(100.0 * buckets / Buckets.COUNT);
             listener.resource(groups.get(group).shareResource(), percent + "%");
             if (member) {
-                String nodes = String.join(" ", setup.names(told));
+                String nodes = String.join(" ", setup.names(reportedMembers));
                 listener.log(Message.FARM_MEMBERSHIP.line(nodes, name));
                 listener.log(Message.FARM_LOAD.line("" + buckets, name));
             }

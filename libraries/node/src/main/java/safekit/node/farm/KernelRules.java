@@ -59,7 +59,7 @@ final class KernelRules {
 
     /**
      * Loads these rules for all networks in one transaction. A network whose interface is missing
-     * is left out; {@link #damage} tells when the interface is back.
+     * is left out; {@link #damage} reports when the interface is back.
      *
      * @param reload whether to load everything, because the kernel may not have what was loaded
      *     before
@@ -93,7 +93,7 @@ final class KernelRules {
             text.append(Maps.owners(rules.plan(), wanted.stage(), wanted.owners()));
         }
         if (!text.isEmpty()) {
-            // When others change rules at the same time, the number differs, and damage() looks.
+            // When others change rules at the same time, the number differs, and damage() checks.
             generation = changes() + 1;
             Nft.load(text.toString());
         }

@@ -27,7 +27,7 @@ final class PinnedConnectionExchange {
 
     /** Sends a message to a node. */
     interface Sender {
-        void say(int node, Said said);
+        void sendTo(int node, Said message);
     }
 
     private final Sender sender;
@@ -48,7 +48,7 @@ final class PinnedConnectionExchange {
         this.timeoutTurns = timeoutTurns;
     }
 
-    /** What one node has told so far. */
+    /** What one node has sent so far. */
     private static final class Gathered {
         private final List<PinnedConnection> connections = new ArrayList<>();
         private int next;
@@ -66,7 +66,7 @@ final class PinnedConnectionExchange {
      *
      * @param connections those that this node keeps
      * @param done receives the connections of the others when all living nodes that are heard have
-     *     told them
+     *     sent them
      */
     void begin(
             long newView,
@@ -113,15 +113,15 @@ final class PinnedConnectionExchange {
     }
 
     /** Takes a question or an answer. */
-    void heard(int node, Said said) throws Refused {
-        if (said.view() != view) {
+    void heard(int node, Said message) throws Refused {
+        if (message.view() != view) {
             return;
         }
-        switch (said) {
+        switch (message) {
             case Ask ask -> {
                 int end = Math.min(own.size(), ask.from() + Math.min(ask.count(), WINDOW));
                 for (int number = ask.from(); number < end; number++) {
-                    sender.say(node, new Part(view, number, own.size(), own.get(number)));
+                    sender.sendTo(node, new Part(view, number, own.size(), own.get(number)));
                 }
             }
             case Part part -> heard(node, part);
@@ -148,6 +148,6 @@ final class PinnedConnectionExchange {
 
     private void ask(int node, Gathered gathered) {
         gathered.askedTo = gathered.next + WINDOW;
-        sender.say(node, new Ask(view, gathered.next, WINDOW));
+        sender.sendTo(node, new Ask(view, gathered.next, WINDOW));
     }
 }

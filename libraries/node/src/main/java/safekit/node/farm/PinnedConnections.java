@@ -30,7 +30,7 @@ final class PinnedConnections {
         plans = networks.stream().map(SharedNetwork::anywhere).toList();
     }
 
-    /** The kept connections of all nodes, each once. */
+    /** The pinned connections of all nodes, each once. */
     List<PinnedConnection> all() {
         return all;
     }
@@ -65,12 +65,12 @@ final class PinnedConnections {
         all = claims.settled(together);
     }
 
-    /** The connections that this node tells the others while traffic moves as in this view. */
+    /** The connections that this node reports to the others while traffic moves as in this view. */
     List<PinnedConnection> claimed(View view) throws IOException {
         return new Claims(plans, groups.owners(view)).of(addresses.connections(self), all);
     }
 
-    /** Replaces all connections by those that the nodes have told each other. */
+    /** Replaces all connections by those that the nodes have exchanged. */
     void gathered(View view, List<PinnedConnection> own, List<PinnedConnection> others) {
         var together = new ArrayList<>(own);
         together.addAll(others);

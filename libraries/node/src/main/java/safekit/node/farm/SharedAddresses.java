@@ -129,7 +129,7 @@ final class SharedAddresses {
             if (reset) {
                 TcpConnections.reset(address);
             }
-        } finally { // The address goes also when its clients cannot be told.
+        } finally { // The address goes also when its clients cannot be notified.
             VirtualAddress.removeFrom(link, address);
         }
     }

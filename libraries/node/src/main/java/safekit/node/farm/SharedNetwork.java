@@ -153,7 +153,7 @@ record SharedNetwork(
         for (int group = 0; group < vip.groups().size(); group++) {
             for (Group.Rule rule : vip.groups().get(group).rules()) {
                 for (IpAddress address : shared) {
-                    if (speaksOf(rule, address)) {
+                    if (appliesTo(rule, address)) {
                         rules.add(
                                 new Plan.Rule(
                                         address,
@@ -168,7 +168,7 @@ record SharedNetwork(
         return rules;
     }
 
-    private boolean speaksOf(Group.Rule rule, IpAddress address) {
+    private boolean appliesTo(Group.Rule rule, IpAddress address) {
         String meant = rule.virtualAddress();
         InetAddress named = setup.resolved().get(meant);
         return meant.equals(Group.Rule.ANY_ADDRESS)

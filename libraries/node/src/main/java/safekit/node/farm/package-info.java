@@ -15,7 +15,7 @@
  *   <li>{@code Balancer}: owns the kernel's side on a thread, its {@code BalancerThread}, with
  *       {@code SharedNetwork}, {@code SharedAddresses}, {@code KernelRules}, {@code FarmTables},
  *       {@code Groups}
- *   <li>{@code ClientNotices}: who is told which node answers
+ *   <li>{@code ClientNotices}: announces to clients which node answers
  * </ul>
  */
 package safekit.node.farm;

@@ -141,8 +141,9 @@ public record FenceAgent(Path program) {
         if (System.nanoTime() - start >= timeout.toNanos()) {
             throw new IOException("%s timed out after %s s".formatted(name, seconds));
         }
-        String said = errors.text();
-        String reason = AgentOutput.summary(said.isBlank() ? output.text() : said, secrets);
+        String errorText = errors.text();
+        String reason =
+                AgentOutput.summary(errorText.isBlank() ? output.text() : errorText, secrets);
         throw new IOException("%s exited with code %d (%s)".formatted(name, code, reason));
     }
 

@@ -37,7 +37,7 @@ import safekit.node.socket.LanSocket;
 /**
  * Sends and receives the heartbeats of a module on all its networks. One thread of the caller
  * sends. A thread of this class receives, checks every second whether the local addresses are
- * there, and tells the {@link Listener}.
+ * there, and notifies the {@link Listener}.
  */
 public final class Heartbeats implements AutoCloseable {
     private static final long ADDRESS_CHECK_MILLIS = 1000;
@@ -94,7 +94,7 @@ public final class Heartbeats implements AutoCloseable {
         derived = RivalKey.derivedFrom(key);
         this.selector = selector;
         for (HeartbeatChannel channel : channels) {
-            channel.socket.look(selector, channel);
+            channel.socket.refresh(selector, channel);
             present[channel.lan] = channel.socket.isOpen();
             listener.localAddress(channel.ident(), present[channel.lan]);
         }
@@ -147,7 +147,7 @@ public final class Heartbeats implements AutoCloseable {
     }
 
     /** Sends a status that a peer with another key or cluster can read; returns at once. */
-    public void tellRival(Heartbeat heartbeat) {
+    public void sendToRival(Heartbeat heartbeat) {
         RivalKey key = listener.rivalKey();
         if (!(key instanceof RivalKey.None)) {
             sendOnAll(lan -> RivalCodec.datagram(out, identity, lan, sequence, heartbeat, key));
@@ -155,11 +155,11 @@ public final class Heartbeats implements AutoCloseable {
     }
 
     /**
-     * Tells the peer the values of these resources, on all networks; returns at once.
+     * Sends the peer the values of these resources, on all networks; returns at once.
      *
      * @param speaker incarnation of this process
      */
-    public void tell(long speaker, Map<String, String> resources) {
+    public void sendResources(long speaker, Map<String, String> resources) {
         for (Map<String, String> part : ResourcesCodec.parts(resources)) {
             sendOnAll(
                     lan ->
@@ -218,7 +218,7 @@ public final class Heartbeats implements AutoCloseable {
                 selector.selectedKeys().clear();
                 if (nextCheck.hasPassed()) {
                     nextCheck = Deadline.after(Duration.ofMillis(ADDRESS_CHECK_MILLIS));
-                    look();
+                    refreshSockets();
                 }
             }
         } catch (IOException e) {
@@ -256,7 +256,8 @@ public final class Heartbeats implements AutoCloseable {
             channel.route.check(channel.socket.sender());
             Kind kind = Envelope.kind(in);
             if (kind == Kind.RESOURCES) {
-                listener.told(ResourcesCodec.open(in, identity, reading, channel.resources));
+                listener.resourcesReceived(
+                        ResourcesCodec.open(in, identity, reading, channel.resources));
             } else if (kind == Kind.RIVAL && channel.socket.isFrom(channel.route.peer())) {
                 openRival(channel, in);
             } else {
@@ -300,9 +301,9 @@ public final class Heartbeats implements AutoCloseable {
     }
 
     /** Closes sockets whose address is gone, and opens those whose address is back. */
-    private void look() throws IOException {
+    private void refreshSockets() throws IOException {
         for (HeartbeatChannel channel : channels) {
-            channel.socket.look(selector, channel);
+            channel.socket.refresh(selector, channel);
             boolean open = channel.socket.isOpen();
             if (open != present[channel.lan]) {
                 present[channel.lan] = open;

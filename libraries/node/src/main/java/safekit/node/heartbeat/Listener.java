@@ -14,14 +14,14 @@ public interface Listener {
     void heard(String ident, Heartbeat heartbeat);
 
     /** The peer sent the values of resources that this node's failover rules ask for. */
-    default void told(ResourcesCodec.Told news) {}
+    default void resourcesReceived(ResourcesCodec.Told news) {}
 
-    /** A datagram was refused. Only the first one for each reason is told; all are counted. */
+    /** A datagram was refused. Only the first one for each reason is reported; all are counted. */
     void refused(String ident, Refusal refusal);
 
     /**
      * A heartbeat with the peer's address and port was refused. So the peer lives, though nothing
-     * that it says can be believed. This is told again while such heartbeats arrive.
+     * that it says can be believed. This is reported again while such heartbeats arrive.
      */
     default void notUnderstood(Refusal refusal) {}
 
@@ -38,6 +38,6 @@ public interface Listener {
     /** A peer that does not understand this node says that it serves. */
     default void rival(Heartbeat heartbeat) {}
 
-    /** The local address of this heartbeat is gone, or there again. Also told at the start. */
+    /** The local address of this heartbeat is gone, or there again. Also reported at the start. */
     void localAddress(String ident, boolean present);
 }

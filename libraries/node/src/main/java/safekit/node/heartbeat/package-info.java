@@ -10,7 +10,7 @@
  *   <li>{@link safekit.node.heartbeat.Heartbeats}: all sockets of one module and their thread
  *   <li>{@link safekit.node.heartbeat.Route}: addresses of one lan
  *   <li>{@code Heartbeats.HeartbeatChannel}: one lan with its {@link safekit.node.socket.LanSocket}
- *   <li>{@link safekit.node.heartbeat.Listener}: who is told
+ *   <li>{@link safekit.node.heartbeat.Listener}: receives the events
  * </ul>
  */
 package safekit.node.heartbeat;

@@ -229,7 +229,7 @@ public final class LinkConnection implements MessageChannel {
         }
     }
 
-    /** Reads so many bytes. The patience counts for each piece that arrives. */
+    /** Reads so many bytes. The timeout applies to each piece that arrives. */
     private byte[] read(int length, Duration timeout) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         while (!fill(bytes)) {

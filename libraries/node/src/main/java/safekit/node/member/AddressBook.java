@@ -24,7 +24,7 @@ public final class AddressBook {
         List<LanRoutes> now(Collection<String> missing);
     }
 
-    /** Is empty before {@link #look}. */
+    /** Is empty before {@link #resolve}. */
     public AddressBook(Lookup lookup) {
         this.lookup = lookup;
     }
@@ -33,7 +33,7 @@ public final class AddressBook {
      * Looks up the names, which may take seconds, unless all are known. Returns the members that
      * are missing.
      */
-    public synchronized List<String> look() {
+    public synchronized List<String> resolve() {
         var missing = new ArrayList<String>();
         if (!complete) {
             known = LanRoutes.together(known, lookup.now(missing));
@@ -42,7 +42,7 @@ public final class AddressBook {
         return missing;
     }
 
-    /** The known addresses. Does not wait for a {@link #look} that is under way. */
+    /** The known addresses. Does not wait for a {@link #resolve} that is under way. */
     public List<LanRoutes> known() {
         return known;
     }

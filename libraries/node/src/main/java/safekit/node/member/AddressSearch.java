@@ -23,10 +23,10 @@ public final class AddressSearch {
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /**
-     * Looks for nobody before {@link #start}.
+     * Resolves nothing before {@link #start}.
      *
      * @param name of the thread
-     * @param found is told the known addresses whenever there are more than before, by that thread
+     * @param found receives the known addresses whenever there are more than before, by that thread
      */
     public AddressSearch(String name, AddressBook book, Consumer<List<LanRoutes>> found) {
         this.book = book;
@@ -48,12 +48,12 @@ public final class AddressSearch {
     }
 
     private void search() throws InterruptedException {
-        List<LanRoutes> told = book.known();
+        List<LanRoutes> reported = book.known();
         for (boolean first = true; closed.getCount() > 0; first = false) {
-            List<String> missing = book.look();
+            List<String> missing = book.resolve();
             List<LanRoutes> known = book.known();
-            if (!known.equals(told)) {
-                told = known;
+            if (!known.equals(reported)) {
+                reported = known;
                 found.accept(known);
             }
             if (missing.isEmpty()) {

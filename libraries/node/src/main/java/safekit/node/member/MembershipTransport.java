@@ -184,8 +184,8 @@ public final class MembershipTransport {
         post(() -> step(new Membership.Event.Installed(view.number())));
     }
 
-    /** Tells the other members the interfaces of this node on the networks of virtual addresses. */
-    public void tell(List<Neighbour> own) {
+    /** Sends the other members the interfaces of this node on the networks of virtual addresses. */
+    public void advertise(List<Neighbour> own) {
         post(() -> interfaces = List.copyOf(own));
     }
 
@@ -220,7 +220,7 @@ public final class MembershipTransport {
                     checkAt = now + ADDRESS_CHECK_NANOS;
                     selector.selectNow(); // The ports of closed sockets are free only after this.
                     for (MemberLan lan : lans) {
-                        lan.socket.look(selector, lan);
+                        lan.socket.refresh(selector, lan);
                     }
                 }
                 // A thread that is awake because a pulse arrived sends its own one, too.
@@ -266,19 +266,19 @@ public final class MembershipTransport {
         }
     }
 
-    // ---- speaking
+    // ---- sending
 
     private void send(Pulse pulse) {
-        var told = new PulseCodec.Told(pulse, interfaces);
+        var payload = new PulseCodec.Told(pulse, interfaces);
         long incarnation = setup.incarnation();
-        say(
+        transmit(
                 (to, lan, number, seals) ->
                         PulseCodec.datagram(
-                                to, setup.identity(), lan, incarnation, number, told, seals));
+                                to, setup.identity(), lan, incarnation, number, payload, seals));
     }
 
     /** Sends the message to all nodes on every network. Only for the transport's thread. */
-    public void say(Datagram datagram) {
+    public void transmit(Datagram datagram) {
         for (MemberLan lan : lans) {
             write(lan, datagram);
             lan.routes.peers().keySet().forEach(node -> lan.send(out, node));
@@ -289,7 +289,7 @@ public final class MembershipTransport {
      * Sends the message to one node, on the network where that was heard last. Only the transport's
      * thread may call it.
      */
-    public void say(int node, Datagram datagram) {
+    public void transmit(int node, Datagram datagram) {
         MemberLan lan = heardOn[node];
         if (lan != null) {
             write(lan, datagram);
@@ -307,7 +307,7 @@ public final class MembershipTransport {
         return machine;
     }
 
-    // ---- hearing
+    // ---- receiving
 
     private void receive() throws IOException {
         for (SelectionKey key : selector.selectedKeys()) {
@@ -330,10 +330,10 @@ public final class MembershipTransport {
                 listener.heard(message);
                 return;
             }
-            PulseCodec.Told told = PulseCodec.read(message, setup.identity());
+            PulseCodec.Told payload = PulseCodec.read(message, setup.identity());
             accept(lan, message.header());
-            listener.heard(message.header().node(), told.interfaces());
-            step(new Membership.Event.Heard(told.pulse()));
+            listener.heard(message.header().node(), payload.interfaces());
+            step(new Membership.Event.Heard(payload.pulse()));
         } catch (Refused refused) {
             drops.incrementAndGet();
             InetAddress from = lan.socket.sender();

@@ -1,7 +1,7 @@
 /**
  * Exchanges messages between the members of a farm, or of the cluster
- * (docs/protocol/membership.md). What they say beside their pulses is the matter of {@code
- * node.farm} and {@code node.cluster}.
+ * (docs/protocol/membership.md). What they say beside their pulses is up to {@code node.farm} and
+ * {@code node.cluster}.
  *
  * <p>Invariants: sending never blocks; what is taken is authenticated, of this farm or cluster and
  * newer than what came before, for as long as the process lives; all else is dropped and counted.

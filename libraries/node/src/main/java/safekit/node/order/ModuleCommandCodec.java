@@ -6,7 +6,7 @@ import safekit.core.ha.mirror.ModuleCommand;
 import safekit.core.protocol.local.LocalMessage.Request;
 
 /**
- * An order to the running process of a module, as words: {@code order COMMAND FULLSYNC COUNTED
+ * A command for the running process of a module, as words: {@code order COMMAND FULLSYNC COUNTED
  * AUTHOR NOSYNC}. A process outlives an update of safeadmin, so the places of the words stay.
  */
 public final class ModuleCommandCodec {
@@ -21,7 +21,7 @@ public final class ModuleCommandCodec {
 
     private ModuleCommandCodec() {}
 
-    /** The request that gives this order. */
+    /** The request that carries this command. */
     public static Request request(ModuleCommand order) {
         return Request.of(
                 "safeadmin",

@@ -21,7 +21,7 @@ public interface Probe {
     /**
      * The answer to a probe.
      *
-     * @param epoch the start that another module told; empty for all other probes
+     * @param epoch the start that another module reported; empty for all other probes
      * @param reason why it failed, in a few words; may be empty
      */
     record Answer(boolean good, String epoch, Text reason) {

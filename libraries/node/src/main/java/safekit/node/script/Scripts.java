@@ -230,7 +230,7 @@ public final class Scripts {
                 GRACE);
     }
 
-    /** Tells in the log which script begins, and creates its userlog. */
+    /** Logs which script begins, and creates its userlog. */
     private ScriptOutput output(ScriptCall call, @Nullable User user) {
         LocalTimestamp now = Dates.local(Dates.nowMicros());
         if (user == null || user.logging() == User.Logging.NONE) {

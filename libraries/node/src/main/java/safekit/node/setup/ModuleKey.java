@@ -46,7 +46,7 @@ public final class ModuleKey {
             ClusterKey key = of(home, null);
             return key == null ? null : key.id();
         } catch (IOException unusable) {
-            return null; // The module tells the reason when it starts.
+            return null; // The module reports the reason when it starts.
         }
     }
 

@@ -61,7 +61,7 @@ public record ModuleSetup(
      * Reads the module's active configuration and the applied cluster.
      *
      * @param nodeName when the cluster has no such node, as after another name, the addresses of
-     *     this machine tell which node it is
+     *     this machine determine which node it is
      * @throws StartDeferredException while a name in cluster.xml has no address, or that of the
      *     loopback
      * @throws IOException with the reason when one of them cannot be used
@@ -178,16 +178,16 @@ public record ModuleSetup(
         if (reached.size() == 2) {
             return reached;
         }
-        PairFile kept = PairFile.read(home);
-        if (!kept.obstacle().isEmpty()) {
-            throw new StartDeferredException(kept.obstacle());
+        PairFile stored = PairFile.read(home);
+        if (!stored.obstacle().isEmpty()) {
+            throw new StartDeferredException(stored.obstacle());
         }
-        if (kept.nodes().size() != 2 || !reached.containsAll(kept.nodes())) {
+        if (stored.nodes().size() != 2 || !reached.containsAll(stored.nodes())) {
             throw new StartDeferredException(
                     "its other node is not known yet: run safekit config -m %s on both"
                             .formatted(home.name()));
         }
-        return reached.stream().filter(kept.nodes()::contains).toList();
+        return reached.stream().filter(stored.nodes()::contains).toList();
     }
 
     private static String ownName(Heart heart, ClusterConfig cluster, List<String> pair)

@@ -25,11 +25,11 @@ public record PairFile(List<String> nodes, String obstacle) {
     }
 
     public static PairFile read(ModuleHome module) throws IOException {
-        StoredValues kept = StoredValues.open(file(module));
-        String names = kept.text("nodes", "");
+        StoredValues stored = StoredValues.open(file(module));
+        String names = stored.text("nodes", "");
         return new PairFile(
                 names.isEmpty() ? List.of() : List.of(names.split(" ", -1)),
-                kept.text("obstacle", ""));
+                stored.text("obstacle", ""));
     }
 
     /** Writes the file; on return it is on the disk. */

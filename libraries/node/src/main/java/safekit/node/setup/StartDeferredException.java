@@ -3,7 +3,7 @@ package safekit.node.setup;
 import java.io.IOException;
 
 /**
- * Thrown when a module cannot begin now, but may be able to later without another order to start.
+ * Thrown when a module cannot begin now, but may be able to later without another start command.
  */
 public final class StartDeferredException extends IOException {
     private static final long serialVersionUID = 1;

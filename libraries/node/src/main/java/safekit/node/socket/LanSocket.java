@@ -27,7 +27,7 @@ public final class LanSocket {
     private @Nullable SocketAddress sender;
     private volatile @Nullable DatagramChannel channel;
 
-    /** Is closed before the first {@link #look}. */
+    /** Is closed before the first {@link #refresh}. */
     public LanSocket(InetSocketAddress local) {
         this.local = local;
     }
@@ -43,7 +43,7 @@ public final class LanSocket {
      *
      * @param owner is attached to the socket's key in the selector
      */
-    public void look(Selector selector, Object owner) throws IOException {
+    public void refresh(Selector selector, Object owner) throws IOException {
         if (channel == null) {
             open(selector, owner);
         } else if (!addressPresent()) {
@@ -121,7 +121,7 @@ public final class LanSocket {
         return peer.equals(sender);
     }
 
-    /** Closes the socket and frees the port. {@link #look} opens it again. */
+    /** Closes the socket and frees the port. {@link #refresh} opens it again. */
     public void close() {
         DatagramChannel open = channel;
         channel = null;

@@ -27,7 +27,7 @@ import safekit.linux.file.FileTree;
 
 /**
  * An SQLite file, written by one thread. A change is lost when the queue is full or the database
- * refuses it. Lost changes are counted, and the file tells their number as soon as it can be
+ * refuses it. Lost changes are counted, and the file reports their number as soon as it can be
  * written again. A corrupt file is renamed to {@code *.corrupt}, and a new one is begun.
  * Thread-safe.
  */
@@ -49,7 +49,7 @@ final class Database implements AutoCloseable {
     private final Losses losses;
     private final ArrayBlockingQueue<Change> queue = new ArrayBlockingQueue<>(QUEUE);
 
-    /** Changes that were lost and that the file does not tell yet. */
+    /** Changes that were lost and that the file does not show yet. */
     private final AtomicLong lost = new AtomicLong();
 
     private volatile String whyLost = "too much at once";
@@ -72,11 +72,11 @@ final class Database implements AutoCloseable {
 
     /** Writes to the database how many changes were lost, with the next one that succeeds. */
     interface Losses {
-        /** For a database that does not tell what it lost. */
-        Losses UNTOLD = (_, _, _) -> {};
+        /** For a database that does not show what it lost. */
+        Losses IGNORED = (_, _, _) -> {};
 
-        /** Tells that so many changes were lost for this reason. */
-        void tell(Connection connection, long changes, String why) throws SQLException;
+        /** Reports that so many changes were lost for this reason. */
+        void report(Connection connection, long changes, String why) throws SQLException;
     }
 
     /** A change that does nothing: when it is reached, all changes before it are done. */
@@ -231,9 +231,9 @@ final class Database implements AutoCloseable {
             // A real write that changes nothing: it shows whether the failure has ended.
             Sqlite.execute(open, "PRAGMA user_version = 0");
         }
-        long untold = lost.get();
-        if (untold > 0) {
-            losses.tell(open, untold, whyLost);
+        long unreported = lost.get();
+        if (unreported > 0) {
+            losses.report(open, unreported, whyLost);
         }
         for (Change change : batch) {
             change.apply(open);
@@ -243,7 +243,7 @@ final class Database implements AutoCloseable {
             cleaning.apply(open);
         }
         Sqlite.execute(open, "COMMIT");
-        lost.addAndGet(-untold);
+        lost.addAndGet(-unreported);
         failure = null;
     }
 

@@ -42,7 +42,7 @@ public final class GenerationFile implements AutoCloseable {
 
     /**
      * Opens the file of a module that replicates these directories. When they are others than
-     * before, the extent logs do not tell what differs between the nodes, so the generation record
+     * before, the extent logs do not show what differs between the nodes, so the generation record
      * does not count on them.
      */
     public static GenerationFile open(Path file, long directories) throws IOException {

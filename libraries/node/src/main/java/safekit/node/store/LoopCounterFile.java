@@ -10,7 +10,7 @@ import safekit.node.home.ModuleHome;
  * (docs/manual/failover-rules.md). The module's process writes it, and safeadmin does while no
  * process runs. Not thread-safe.
  */
-public record LoopCounterFile(StoredValues kept) {
+public record LoopCounterFile(StoredValues stored) {
     /** Opens the file of this module. */
     public static LoopCounterFile open(ModuleHome module) throws IOException {
         return new LoopCounterFile(StoredValues.open(module.userVar().resolve("loopcounter")));
@@ -19,14 +19,14 @@ public record LoopCounterFile(StoredValues kept) {
     /** The stored counter; a new one when none was stored. */
     public LoopCounter read(long nowEpochSeconds) {
         return new LoopCounter(
-                kept.number("init", nowEpochSeconds),
-                (int) kept.number("count", 0),
-                kept.number("last", nowEpochSeconds));
+                stored.number("init", nowEpochSeconds),
+                (int) stored.number("count", 0),
+                stored.number("last", nowEpochSeconds));
     }
 
     /** Writes the counter; on return it is on the disk. */
     public void write(LoopCounter counter) throws IOException {
-        kept.put(
+        stored.put(
                 Map.of(
                         "init", Long.toString(counter.initEpochSeconds()),
                         "count", Integer.toString(counter.count()),

@@ -39,12 +39,12 @@ public final class ModuleLog implements AutoCloseable {
     /**
      * The lines that led to one state of the module, oldest first.
      *
-     * @param state id of the line that tells the state; 0 = there is none
+     * @param state id of the line that reports the state; 0 = there is none
      * @param chain all lines with the same cause, also those after the state
      * @param remote the last lines about the other node's state before it
      */
     public record Transition(long state, List<LogEntry> chain, List<LogEntry> remote) {
-        /** For a log that tells no state. */
+        /** For a log that reports no state. */
         public static final Transition NONE = new Transition(0, List.of(), List.of());
     }
 

@@ -43,7 +43,7 @@ public final class ResourceStore implements AutoCloseable {
                         file,
                         SCHEMA,
                         connection -> Retention.apply(connection, "history", Dates.nowMicros()),
-                        Database.Losses.UNTOLD);
+                        Database.Losses.IGNORED);
     }
 
     /** Stores a value as the current one and in the history. */

@@ -6,9 +6,9 @@ import java.time.Duration;
 
 /** Keeps tables small: rows older than 30 days go, and the oldest ones above 100,000 rows. */
 final class Retention {
-    private static final long KEPT_MICROS = Duration.ofDays(30).toNanos() / 1000;
-    private static final long KEPT_ROWS = 100_000;
-    private static final long KEPT_PER_QUOTA = 10_000;
+    private static final long MAX_AGE_MICROS = Duration.ofDays(30).toNanos() / 1000;
+    private static final long MAX_ROWS = 100_000;
+    private static final long MAX_ROWS_PER_QUOTA = 10_000;
 
     private Retention() {}
 
@@ -34,7 +34,7 @@ final class Retention {
                         SELECT id, row_number() OVER (PARTITION BY name ORDER BY id DESC) AS age
                         FROM quota)
                     WHERE age > ? AND id <= (SELECT max(id) FROM command) - ?)""";
-        Sqlite.update(connection, text, nowMicros - KEPT_MICROS, KEPT_PER_QUOTA, KEPT_ROWS);
+        Sqlite.update(connection, text, nowMicros - MAX_AGE_MICROS, MAX_ROWS_PER_QUOTA, MAX_ROWS);
     }
 
     /**
@@ -44,6 +44,6 @@ final class Retention {
         String text =
                 "DELETE FROM %s WHERE date < ? OR id <= (SELECT max(id) FROM %s) - ?"
                         .formatted(table, table);
-        Sqlite.update(connection, text, nowMicros - KEPT_MICROS, KEPT_ROWS);
+        Sqlite.update(connection, text, nowMicros - MAX_AGE_MICROS, MAX_ROWS);
     }
 }

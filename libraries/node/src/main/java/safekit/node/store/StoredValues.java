@@ -23,18 +23,18 @@ public final class StoredValues {
 
     /** Reads the file. A missing file has no values; lines without {@code =} are ignored. */
     public static StoredValues open(Path file) throws IOException {
-        var kept = new StoredValues(file);
+        var stored = new StoredValues(file);
         try {
             for (String line : Files.readAllLines(file, StandardCharsets.UTF_8)) {
                 int equal = line.indexOf('=');
                 if (equal > 0) {
-                    kept.values.put(line.substring(0, equal), line.substring(equal + 1));
+                    stored.values.put(line.substring(0, equal), line.substring(equal + 1));
                 }
             }
         } catch (NoSuchFileException first) {
-            return kept;
+            return stored;
         }
-        return kept;
+        return stored;
     }
 
     /** The value of this name, or {@code otherwise} when there is none. */

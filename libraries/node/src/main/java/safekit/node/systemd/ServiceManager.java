@@ -29,7 +29,7 @@ public final class ServiceManager {
         this.watchdogMicros = watchdogMicros;
     }
 
-    /** The service manager that started this process; without one, nobody is told anything. */
+    /** The service manager that started this process; without one, nothing is sent. */
     public static ServiceManager ofThisProcess() {
         return new ServiceManager(
                 System.getProperty("safekit.notify", ""), Long.getLong("safekit.watchdog", 0));
@@ -41,7 +41,7 @@ public final class ServiceManager {
     }
 
     /**
-     * Tells that safeadmin answers commands, and from now on that it lives.
+     * Reports that safeadmin answers commands, and from now on that it lives.
      *
      * @param check returns when safeadmin can work; while it does not, no sign of life is given
      */
@@ -53,7 +53,7 @@ public final class ServiceManager {
         }
     }
 
-    /** Tells that safeadmin stops the modules, and then ends. */
+    /** Reports that safeadmin stops the modules, and then ends. */
     public void stopping() {
         send("STOPPING=1");
     }

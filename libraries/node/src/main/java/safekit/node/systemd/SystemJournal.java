@@ -26,7 +26,7 @@ public final class SystemJournal {
     private final String socket;
     private final String module;
 
-    /** The last state that a line told; empty while none did. */
+    /** The last state that a line reported; empty while none did. */
     private volatile String state = "";
 
     /**

@@ -35,7 +35,7 @@ final class HealthProbe implements Page {
         boolean known = path.startsWith(ROOT) && path.endsWith(FILE);
         int end = path.length() - FILE.length();
         Shown shown =
-                known && end > ROOT.length() ? look(path.substring(ROOT.length(), end)) : null;
+                known && end > ROOT.length() ? stateOf(path.substring(ROOT.length(), end)) : null;
         return shown != null && isReady(shown)
                 ? Answer.plain(OK, "OK")
                         .with(PublicPages.START_EPOCH, Long.toString(shown.startEpoch()))
@@ -43,11 +43,11 @@ final class HealthProbe implements Page {
     }
 
     boolean ready(String module) throws IOException {
-        Shown shown = look(module);
+        Shown shown = stateOf(module);
         return shown != null && isReady(shown);
     }
 
-    private @Nullable Shown look(String module) throws IOException {
+    private @Nullable Shown stateOf(String module) throws IOException {
         Seen last = seen.get(module);
         if (last != null && !last.expiry.hasPassed()) {
             return last.shown;

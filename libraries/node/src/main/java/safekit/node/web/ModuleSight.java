@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.base.DisplayState;
 
 /**
- * Tells the public pages the name of this node and the states of its modules. Any thread may call
+ * Gives the public pages the name of this node and the states of its modules. Any thread may call
  * it.
  */
 public interface ModuleSight {

@@ -60,13 +60,13 @@ class ClusterMembersTest {
         await("it can be everywhere", () -> one.members.sight("web").contains("node2"));
         two.behind = Set.of("web");
         int before = one.seen.get();
-        two.members.tellBehind();
+        two.members.republish();
         await("it cannot", () -> one.members.sight("web").contains("!node2"));
         assertThat(one.seen.get()).isGreaterThan(before);
         assertThat(one.members.sight("other")).contains("node2");
         assertThat(two.members.sight("web")).contains("node1", "node2");
         two.behind = Set.of();
-        two.members.tellBehind();
+        two.members.republish();
         await("it can again", () -> one.members.sight("web").contains("node2"));
     }
 

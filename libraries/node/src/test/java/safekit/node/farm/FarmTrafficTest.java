@@ -275,7 +275,8 @@ class FarmTrafficTest {
         RealFarm.agree(servers.subList(2, 3));
         // A client that hears both parts may go where its connections are not known.
         long told =
-                System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(2 * ClientNotices.TOLD_MILLIS);
+                System.nanoTime()
+                        + TimeUnit.MILLISECONDS.toNanos(2 * ClientNotices.LAST_ANNOUNCEMENT_MILLIS);
         Hosts.await("clients are told no more", () -> System.nanoTime() - told > 0);
         var held = new LinkedHashMap<Socket, String>();
         // Under vmac_invisible they break: see the last test.

@@ -128,7 +128,7 @@ final class StoresTest {
                             + " (select rootpage from sqlite_master where name = 'of_other')"
                             + " where name = 'of_t'");
         }
-        try (var store = new Database(file, schema, _ -> {}, Database.Losses.UNTOLD)) {
+        try (var store = new Database(file, schema, _ -> {}, Database.Losses.IGNORED)) {
             store.offer(
                     connection -> {
                         try (var statement = connection.createStatement()) {

@@ -11,10 +11,10 @@ import safekit.core.replication.quarantine.ManifestLine;
  * @param all the quarantines of this module
  * @param heading the reason, and the ids of the data
  * @param roots the replicated directories
- * @param tell writes to the module's log
+ * @param log writes to the module's log
  */
 public record QuarantineRequest(
         Quarantines all,
         ManifestLine.Heading heading,
         List<ManifestLine.Root> roots,
-        Consumer<LogLine> tell) {}
+        Consumer<LogLine> log) {}

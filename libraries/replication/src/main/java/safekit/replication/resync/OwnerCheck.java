@@ -26,7 +26,7 @@ public final class OwnerCheck {
     private OwnerCheck() {}
 
     /**
-     * Tells the secondary the owners, on a separate thread. This may ask a directory service, and a
+     * Sends the secondary the owners, on a separate thread. This may ask a directory service, and a
      * resync must neither wait for that nor fail because of it.
      */
     static void sendAsync(TreeAccess tree, Consumer<Signal.Owner> receiver, Report report) {

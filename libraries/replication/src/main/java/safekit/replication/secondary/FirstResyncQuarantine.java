@@ -54,25 +54,26 @@ public final class FirstResyncQuarantine {
      * Saves the files, unless there are none or an earlier attempt has saved exactly these. On
      * failure no partial quarantine is left.
      *
-     * @param orders makes the order for a fingerprint of the files, which serves as their data id
+     * @param requests creates the request for a fingerprint of the files, which serves as their
+     *     data id
      */
-    public void save(LongFunction<QuarantineRequest> orders) throws IOException {
+    public void save(LongFunction<QuarantineRequest> requests) throws IOException {
         for (int directory = 0; directory < tree.directories(); directory++) {
             list(new Path(FileId.root(directory), List.of()));
         }
         if (entries.stream().noneMatch(each -> each.node.regular() || each.node.symlink())) {
             return;
         }
-        QuarantineRequest order = orders.apply(fingerprint());
-        if (order.all().complete(order.heading().own())) {
+        QuarantineRequest request = requests.apply(fingerprint());
+        if (request.all().complete(request.heading().own())) {
             return;
         }
-        order.all().purgeUnfinishedFirstResyncs();
-        var writer = QuarantineWriter.open(order.all(), order.heading(), order.roots());
+        request.all().purgeUnfinishedFirstResyncs();
+        var writer = QuarantineWriter.open(request.all(), request.heading(), request.roots());
         try {
-            copy(writer, order);
+            copy(writer, request);
         } catch (IOException failed) {
-            order.all().purge(writer.id());
+            request.all().purge(writer.id());
             throw failed;
         }
     }
@@ -122,14 +123,14 @@ public final class FirstResyncQuarantine {
         return hash;
     }
 
-    private void copy(QuarantineWriter writer, QuarantineRequest order) throws IOException {
+    private void copy(QuarantineWriter writer, QuarantineRequest request) throws IOException {
         long bytes = entries.stream().mapToLong(each -> each.node.size()).sum();
         if (!writer.hasRoomFor(bytes)) {
             throw new IOException(
                     "their %d bytes are more than half of the free space in %s"
-                            .formatted(bytes, order.all().directory()));
+                            .formatted(bytes, request.all().directory()));
         }
-        order.tell().accept(Message.QUARANTINE_BEGUN.line(writer.id()));
+        request.log().accept(Message.QUARANTINE_BEGUN.line(writer.id()));
         ByteBuffer batch = ByteBuffer.allocate(BATCH_BYTES);
         int number = 0;
         for (Found each : entries) {
@@ -146,7 +147,8 @@ public final class FirstResyncQuarantine {
         }
         flush(batch, writer);
         writer.append(List.of(new ManifestLine.Complete()));
-        order.tell().accept(Message.QUARANTINE_ENDED.line(writer.id(), bytes, number, writer.id()));
+        request.log()
+                .accept(Message.QUARANTINE_ENDED.line(writer.id(), bytes, number, writer.id()));
     }
 
     private void copyContent(Found file, ByteBuffer batch, QuarantineWriter writer)

@@ -15,7 +15,7 @@ import safekit.replication.tree.ForwardingFile;
 import safekit.replication.tree.ForwardingTree;
 import safekit.replication.tree.TreeAccess;
 
-/** A tree that tells a listener what is about to be overwritten. Used by one thread. */
+/** A tree that notifies a listener of what is about to be overwritten. Used by one thread. */
 public final class ObservedTree extends ForwardingTree {
     private final OverwriteListener listener;
 

@@ -37,7 +37,7 @@ public final class Quarantine implements OverwriteListener {
     /** Files up to this size are saved whole, which delays the applier thread only briefly. */
     private static final long MAX_WHOLE_FILE_BYTES = 64L << 20;
 
-    private final QuarantineRequest order;
+    private final QuarantineRequest request;
     private final TreeAccess tree;
     private final Extents own;
     private final int extentSize;
@@ -67,16 +67,16 @@ public final class Quarantine implements OverwriteListener {
      * @param own what this node's logs list, in its own ids
      */
     public static OverwriteListener of(
-            QuarantineRequest order, TreeAccess tree, Extents own, int extentSize)
+            QuarantineRequest request, TreeAccess tree, Extents own, int extentSize)
             throws IOException {
-        return order.all().complete(order.heading().own())
+        return request.all().complete(request.heading().own())
                 ? NONE
-                : new Quarantine(order, tree, own, extentSize);
+                : new Quarantine(request, tree, own, extentSize);
     }
 
-    private Quarantine(QuarantineRequest order, TreeAccess tree, Extents own, int extentSize)
+    private Quarantine(QuarantineRequest request, TreeAccess tree, Extents own, int extentSize)
             throws IOException {
-        this.order = order;
+        this.request = request;
         this.tree = tree;
         this.own = own;
         this.extentSize = extentSize;
@@ -215,11 +215,11 @@ public final class Quarantine implements OverwriteListener {
     }
 
     private void log(LogLine line) {
-        order.tell().accept(line);
+        request.log().accept(line);
     }
 
     private String name() {
-        return writer == null ? order.all().directory().toString() : writer.id();
+        return writer == null ? request.all().directory().toString() : writer.id();
     }
 
     private void complete() throws IOException {
@@ -377,7 +377,7 @@ public final class Quarantine implements OverwriteListener {
     private QuarantineWriter open() throws IOException {
         QuarantineWriter to = writer;
         if (to == null) {
-            to = QuarantineWriter.open(order.all(), order.heading(), order.roots());
+            to = QuarantineWriter.open(request.all(), request.heading(), request.roots());
             writer = to;
             for (ManifestLine.Kept one : to.manifest().kept().values()) {
                 numbers.put(one.file(), one.number());

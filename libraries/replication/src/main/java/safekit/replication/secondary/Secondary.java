@@ -114,7 +114,7 @@ public final class Secondary {
         applierThread = Threads.start("replication applies", this::work);
     }
 
-    /** Tells the user of a file that is copied, with {@code reidetail}. */
+    /** Logs a file that is copied, with {@code reidetail}. */
     private void reportCopied(FileId file) {
         if (!report.detailed()) {
             return;

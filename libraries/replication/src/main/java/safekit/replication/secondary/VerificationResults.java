@@ -13,7 +13,7 @@ import safekit.replication.settings.Verification.Phase;
  * are counted, and the first ones are kept with their descriptions. Thread-safe.
  */
 public final class VerificationResults {
-    private static final int MAX_KEPT = 10_000;
+    private static final int MAX_STORED = 10_000;
 
     private final List<Difference> differences = new ArrayList<>();
     private Phase phase = Phase.NONE;
@@ -68,7 +68,7 @@ public final class VerificationResults {
     public synchronized void add(Difference difference) {
         if (phase == Phase.RUNNING) {
             count++;
-            if (differences.size() < MAX_KEPT) {
+            if (differences.size() < MAX_STORED) {
                 differences.add(difference);
             }
         }

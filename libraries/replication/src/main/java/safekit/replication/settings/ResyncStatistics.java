@@ -41,7 +41,7 @@ public record ResyncStatistics(
 
     /**
      * How many seconds a resync of this size would take at the speed of this one; -1 when this one
-     * did too little to tell.
+     * did too little to measure.
      */
     public double secondsFor(long files, long bytes) {
         double done = work(filesDone, bytesDone);

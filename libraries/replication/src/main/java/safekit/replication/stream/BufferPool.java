@@ -11,7 +11,7 @@ public final class BufferPool {
 
     private final int maxBytes;
     private final ArrayDeque<ByteBuffer> free = new ArrayDeque<>();
-    private int kept;
+    private int pooledBytes;
 
     /**
      * @param maxBytes the total capacity of the buffers that are kept
@@ -24,7 +24,7 @@ public final class BufferPool {
     public synchronized ByteBuffer acquire(int capacity) {
         ByteBuffer last = free.peekLast();
         if (last != null && last.capacity() >= capacity) {
-            kept -= last.capacity();
+            pooledBytes -= last.capacity();
             return free.removeLast().clear();
         }
         int bytes = Math.max(DEFAULT_BYTES, Math.ceilDiv(capacity, DEFAULT_BYTES) * DEFAULT_BYTES);
@@ -33,8 +33,8 @@ public final class BufferPool {
 
     /** Returns a buffer to the pool. It must no longer be in use. */
     public synchronized void release(ByteBuffer buffer) {
-        if (kept + buffer.capacity() <= maxBytes) {
-            kept += buffer.capacity();
+        if (pooledBytes + buffer.capacity() <= maxBytes) {
+            pooledBytes += buffer.capacity();
             free.addLast(buffer);
         }
     }

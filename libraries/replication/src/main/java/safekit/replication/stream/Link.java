@@ -334,7 +334,7 @@ public final class Link {
         }
     }
 
-    /** Writes some frames; false when another thread is writing, which looks again afterwards. */
+    /** Writes some frames; false when another thread is writing, which checks again afterwards. */
     private boolean writeSome() {
         if (!writing.compareAndSet(false, true)) {
             return false;

@@ -39,7 +39,7 @@ public final class FilePaths {
                     });
 
     /**
-     * The path of an open file, as the kernel tells it. Empty when it is too long for the kernel.
+     * The path of an open file, as the kernel reports it. Empty when it is too long for the kernel.
      */
     static byte[] kernelPath(int descriptor) throws IOException {
         Scratch scratch = Scratch.mine();

@@ -105,10 +105,10 @@ final class ArbiterLink {
         loop.raiseIfRoom(now -> new Event.ArbiterAnswered(now, answer));
     }
 
-    void tell(LockRequest request) {
+    void submit(LockRequest request) {
         ArbiterClient open = client;
         if (open != null) {
-            open.tell(request);
+            open.submit(request);
         }
     }
 

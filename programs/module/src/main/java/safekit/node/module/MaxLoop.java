@@ -43,8 +43,8 @@ final class MaxLoop {
     /**
      * Counts an automatic command. Returns what becomes of it: above the limit the module stops.
      */
-    LoopGate.Passed pass(ModuleCommand order) {
-        LoopGate.Passed passed = LoopGate.pass(order, counter, now(), limit);
+    LoopGate.Passed pass(ModuleCommand command) {
+        LoopGate.Passed passed = LoopGate.pass(command, counter, now(), limit);
         update(passed.counter(), passed.outcome());
         return passed;
     }

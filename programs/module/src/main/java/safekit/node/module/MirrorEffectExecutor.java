@@ -94,7 +94,9 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         RuleSet all = ModuleRules.of(setup.config());
         rules = new RuleEvaluator(all, this);
         Consumer<Map<String, String>> sender =
-                told -> Objects.requireNonNull(heartbeats).tell(state.incarnation(), told);
+                values ->
+                        Objects.requireNonNull(heartbeats)
+                                .sendResources(state.incarnation(), values);
         peer = new PeerResources(all, sender);
         hardware = new PeerHardware(setup.home(), sender);
         figures = new ReplicationFigures(parts.board());
@@ -215,8 +217,8 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
                 replication.execute(heartbeat);
             }
             case Effect.SendRivalStatus(var heartbeat) ->
-                    Objects.requireNonNull(heartbeats).tellRival(heartbeat);
-            case Effect.SendToArbiter(var request) -> arbiter.tell(request);
+                    Objects.requireNonNull(heartbeats).sendToRival(heartbeat);
+            case Effect.SendToArbiter(var request) -> arbiter.submit(request);
             case Effect.FencePeer(long token) -> fencing.fence(token);
             case Effect.TestFenceDevice(long token) -> fencing.test(token);
             case Effect.TestWitness(long token) ->
@@ -316,8 +318,8 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         }
         figures.showResync(replication::progress);
         addresses.report((name, value) -> parts.board().set(name, value, "vipplug"));
-        peer.tell(parts.board().snapshot(), System.nanoTime());
-        hardware.tell();
+        peer.publish(parts.board().snapshot(), System.nanoTime());
+        hardware.publish();
         disk.turned(state);
         String module = parts.home().name();
         ProblemBoard problems = parts.problems();
@@ -340,7 +342,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
     }
 
     /** Receives the peer's resources for failover rules, or its MAC addresses. */
-    void told(ResourcesCodec.Told news) {
+    void resourcesReceived(ResourcesCodec.Told news) {
         hardware.heard(news);
         peer.heard(news);
     }

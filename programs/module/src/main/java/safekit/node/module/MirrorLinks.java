@@ -262,8 +262,9 @@ final class MirrorLinks implements ClusterMove.Module {
         }
 
         @Override
-        public void told(ResourcesCodec.Told news) {
-            loop.postIfRoom(() -> executor.told(news)); // It is sent again, so it may be lost.
+        public void resourcesReceived(ResourcesCodec.Told news) {
+            loop.postIfRoom(
+                    () -> executor.resourcesReceived(news)); // It is sent again, so it may be lost.
         }
 
         @Override
@@ -314,8 +315,8 @@ final class MirrorLinks implements ClusterMove.Module {
     private void heartbeatRejected(String why) {
         // safeadmin compared the nodes and names the one that must change.
         String known = difference;
-        String told = known.isEmpty() ? why : known;
-        loop.raiseIfRoom(now -> new Event.HeartbeatRejected(now, told));
+        String explanation = known.isEmpty() ? why : known;
+        loop.raiseIfRoom(now -> new Event.HeartbeatRejected(now, explanation));
     }
 
     private void localAddressChanged(String resource, boolean present) {

@@ -57,7 +57,7 @@ final class ModuleLoop<E> {
 
     /**
      * @param pulseNanos two turns come in this time
-     * @param journal is told the cause of each action
+     * @param journal receives the cause of each action
      */
     ModuleLoop(long pulseNanos, String name, Journal journal) {
         this.journal = journal;

@@ -106,8 +106,8 @@ final class ModuleParts {
     }
 
     /**
-     * Prunes old userlogs, sets the first resources and shows the start order to the loop counter.
-     * Called before the event loop starts.
+     * Prunes old userlogs, sets the first resources and shows the start command to the loop
+     * counter. Called before the event loop starts.
      */
     void start(ModuleStart start) throws IOException {
         problems.addSource("the module log", () -> journal.problems(home.name()));

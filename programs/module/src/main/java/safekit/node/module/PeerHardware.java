@@ -52,8 +52,8 @@ final class PeerHardware {
         this.sender = sender;
     }
 
-    /** Tells the peer this node's MAC addresses once a second. */
-    void tell() {
+    /** Sends the peer this node's MAC addresses once a second. */
+    void publish() {
         if (!reads && readThrottle.tryAcquire()) {
             reads = true;
             // On its own thread: this waits while somebody changes an interface.
@@ -118,7 +118,7 @@ final class PeerHardware {
     }
 
     /** The MAC addresses that the peer sent last; none when it never did. */
-    static List<MacAddress> kept(ModuleHome home) {
+    static List<MacAddress> stored(ModuleHome home) {
         var found = new ArrayList<MacAddress>();
         try {
             Path file = file(home);

@@ -16,9 +16,9 @@ import safekit.node.setup.ActiveCluster;
 import safekit.node.setup.ModuleSetup;
 
 /**
- * Knows the MAC addresses of the peer: those that it told, and those that the kernel knows for its
- * addresses in the cluster. A peer that has just lost a virtual address or died with it may still
- * answer for it. That must not keep this node from taking the address.
+ * Knows the MAC addresses of the peer: those that it reported, and those that the kernel knows for
+ * its addresses in the cluster. A peer that has just lost a virtual address or died with it may
+ * still answer for it. That must not keep this node from taking the address.
  */
 final class PeerNeighbours {
     private PeerNeighbours() {}
@@ -28,7 +28,7 @@ final class PeerNeighbours {
      * must not fail a takeover. No name server is asked, because it may have died with the peer.
      */
     static List<MacAddress> of(ModuleSetup setup) {
-        var found = new ArrayList<MacAddress>(PeerHardware.kept(setup.home()));
+        var found = new ArrayList<MacAddress>(PeerHardware.stored(setup.home()));
         try {
             found.addAll(among(addresses(setup), NeighbourTable.all()));
         } catch (IOException unreadable) {

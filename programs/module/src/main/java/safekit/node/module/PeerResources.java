@@ -28,7 +28,7 @@ final class PeerResources {
     }
 
     /** Sends the resources that the peer's rules need: on each change, and once a second. */
-    void tell(Resources mine, long nowNanos) {
+    void publish(Resources mine, long nowNanos) {
         Map<String, String> asked = new TreeMap<>(sent);
         asked.replaceAll((_, _) -> Resources.UNKNOWN); // Resources that are gone have no value.
         asked.putAll(rules.askedOfPeer(mine));

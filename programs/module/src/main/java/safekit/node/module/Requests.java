@@ -94,7 +94,7 @@ final class Requests {
         String verb = words.isEmpty() ? "" : words.getFirst();
         try {
             switch (verb) {
-                case ModuleCommandCodec.VERB -> order(words, answer);
+                case ModuleCommandCodec.VERB -> submitCommand(words, answer);
                 case "pulse" -> {
                     if (words.size() > 1) { // Commands ask too, and know nothing of the cluster.
                         module.seen(ClusterSeen.of(words));
@@ -146,9 +146,9 @@ final class Requests {
         return words.get(index);
     }
 
-    private void order(List<String> words, CompletableFuture<Answer> answer) {
-        ModuleCommand order = ModuleCommandCodec.read(words);
-        module.executor().submit(order, error -> answer.complete(Answer.of(error)));
+    private void submitCommand(List<String> words, CompletableFuture<Answer> answer) {
+        ModuleCommand command = ModuleCommandCodec.read(words);
+        module.executor().submit(command, error -> answer.complete(Answer.of(error)));
     }
 
     /** The answer to a question for the value of a resource. */

@@ -27,7 +27,7 @@ final class ScriptWindows {
     private long startEpoch;
 
     /**
-     * @param shown is told the windows at each change, and more often
+     * @param shown receives the windows at each change, and more often
      * @param application the class that is active while the application runs
      */
     ScriptWindows(Consumer<Windows> shown, ModuleHome home, ModuleConfig config, String application)
@@ -75,7 +75,7 @@ final class ScriptWindows {
         show();
     }
 
-    /** Tells the windows, after each event and when something was switched on or off. */
+    /** Publishes the windows, after each event and when something was switched on or off. */
     void show() {
         shown.accept(windows);
     }

@@ -38,7 +38,7 @@ final class SyncWatch {
 
     private final long deltaMillis;
     private final @Nullable CronSchedule schedule;
-    private final StoredValues kept;
+    private final StoredValues stored;
     private final ResourceBoard board;
     private final Journal journal;
     private long lastSync;
@@ -47,14 +47,14 @@ final class SyncWatch {
     private boolean wasSynced;
 
     SyncWatch(@Nullable Rfs rfs, ModuleParts parts) throws IOException {
-        kept = StoredValues.open(parts.home().userVar().resolve("synctime"));
+        stored = StoredValues.open(parts.home().userVar().resolve("synctime"));
         board = parts.board();
         journal = parts.journal();
         boolean active = rfs != null && rfs.resync().syncDeltaActive();
         deltaMillis = rfs != null && active ? rfs.resync().syncDelta().toMillis() : 0;
         String line = rfs == null ? "" : rfs.resync().syncAt();
         schedule = line.isEmpty() ? null : CronSchedule.parse(line);
-        lastSync = kept.number(LAST, 0);
+        lastSync = stored.number(LAST, 0);
         storedSync = lastSync;
     }
 
@@ -105,7 +105,7 @@ final class SyncWatch {
     private void store() {
         storedSync = lastSync; // Before the attempt, so that not every turn tries again.
         try {
-            kept.put(Map.of(LAST, Long.toString(lastSync)));
+            stored.put(Map.of(LAST, Long.toString(lastSync)));
         } catch (IOException full) {
             String why = "the date of the last synchronization is not kept: " + full.getMessage();
             journal.trace(why, 0);

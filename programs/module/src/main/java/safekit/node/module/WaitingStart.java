@@ -84,7 +84,7 @@ final class WaitingStart {
             } catch (StartDeferredException obstacle) {
                 logReason(obstacle);
             } catch (IOException other) {
-                return true; // The next attempt to begin tells this reason.
+                return true; // The next attempt to begin shows this reason.
             }
         }
         return false;
@@ -117,14 +117,14 @@ final class WaitingStart {
                                     .formatted(WAIT, words.size() > 2 ? words.get(2) : "0"));
             case "state" -> Requests.Answer.ok(board.print());
             case "get" -> Requests.value(board, Requests.word(words, 1));
-            case ModuleCommandCodec.VERB -> order(ModuleCommandCodec.read(words).command());
+            case ModuleCommandCodec.VERB -> submitCommand(ModuleCommandCodec.read(words).command());
             case "config", "cluster", "boot", "checker", "failover" -> Requests.Answer.ok("");
             case MaintenanceMode.NAME -> Requests.Answer.ok(Observation.STANDBY.print());
             default -> Requests.Answer.error("the module waits: " + reason);
         };
     }
 
-    private Requests.Answer order(Command command) {
+    private Requests.Answer submitCommand(Command command) {
         return switch (command) {
             case stop, forcestop, shutdown -> {
                 stopped.countDown();

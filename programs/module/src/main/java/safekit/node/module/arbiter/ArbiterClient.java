@@ -67,7 +67,7 @@ public final class ArbiterClient implements AutoCloseable {
     }
 
     /** Sends the request. It replaces an earlier one that has not been sent yet. */
-    public void tell(LockRequest request) {
+    public void submit(LockRequest request) {
         paths.forEach(path -> path.send(request));
     }
 

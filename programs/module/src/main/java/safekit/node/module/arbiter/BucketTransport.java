@@ -44,7 +44,7 @@ public final class BucketTransport implements Transport {
 
     /**
      * @param timeout the arbiter timeout
-     * @param replaced told why this node had to create a new record
+     * @param replaced receives the reason why this node had to create a new record
      */
     public BucketTransport(
             ModuleHome module,

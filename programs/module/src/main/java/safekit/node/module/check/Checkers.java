@@ -37,7 +37,7 @@ public final class Checkers implements AutoCloseable {
         /** The checker gives its resource this value: init, up or down. */
         void set(String resource, String value, String checker);
 
-        /** Tells why the resource is down. This comes before {@link #set}, each time. */
+        /** Reports why the resource is down. This comes before {@link #set}, each time. */
         default void downBecause(String resource, Text reason) {}
 
         /** No checker sets this resource any more. */
@@ -152,7 +152,7 @@ public final class Checkers implements AutoCloseable {
                 set(entry.checker, Resources.INIT);
                 entry.task.window(window);
             } else if (begun && entry.checker instanceof Checker.Module) {
-                // The start that is told now is the one that the application begins with.
+                // The start that is reported now is the one that the application begins with.
                 entry.task.window(window);
             }
         }
@@ -166,7 +166,9 @@ public final class Checkers implements AutoCloseable {
                 .toList();
     }
 
-    /** Whether another module was restarted and this one must follow. Each restart is told once. */
+    /**
+     * Whether another module was restarted and this one must follow. Each restart is reported once.
+     */
     public boolean takeRestart(boolean ready) {
         for (Entry entry : entries) {
             if (entry.restarts.isDue(windows.number(application), ready)) {

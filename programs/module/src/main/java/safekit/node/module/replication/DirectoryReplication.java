@@ -51,7 +51,7 @@ public final class DirectoryReplication implements Replication {
     private final Supplier<GenerationRecord> generation;
     private final Journal journal;
     private final String module;
-    private final QuarantineOrders quarantines;
+    private final QuarantineRequests quarantines;
     private final ReplicatedDirectories served;
     private final DiskProbe probe;
     private final Images images;
@@ -90,7 +90,7 @@ public final class DirectoryReplication implements Replication {
                         rfs.acl(),
                         note -> journal.trace("not replicated: " + note, 0));
         quarantines =
-                new QuarantineOrders(
+                new QuarantineRequests(
                         new Quarantines(setup.home().quarantine()), directories(), journal);
         images = new Images(setup.home(), rfs, served, journal);
         Files.deleteIfExists(setup.home().opened());

@@ -120,7 +120,7 @@ public interface Replication extends AutoCloseable {
     /** Unmounts the directories, even if busy, and write-protects them. Runs on the task thread. */
     void unmount() throws IOException;
 
-    /** Ends the replication in order. After this no event is raised. */
+    /** Shuts the replication down cleanly. After this no event is raised. */
     @Override
     void close();
 }

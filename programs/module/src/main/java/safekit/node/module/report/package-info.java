@@ -1,5 +1,5 @@
 /**
- * What a running module tells: its log and its resources.
+ * What a running module reports: its log and its resources.
  *
  * <ul>
  *   <li>{@link safekit.node.module.report.Journal}: the log, with the cause of each line.

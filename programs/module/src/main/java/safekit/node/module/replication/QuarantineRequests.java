@@ -20,9 +20,9 @@ import safekit.replication.quarantine.Quarantines;
  *
  * @param directories the replicated directories, in the order of the configuration
  */
-record QuarantineOrders(Quarantines all, List<Path> directories, Journal journal) {
+record QuarantineRequests(Quarantines all, List<Path> directories, Journal journal) {
     /**
-     * The order for a resync; empty when the sender has had everything that is overwritten.
+     * The request for a resync; empty when the sender has had everything that is overwritten.
      *
      * @param added whether a directory was added since the nodes were last paired
      */
@@ -36,15 +36,18 @@ record QuarantineOrders(Quarantines all, List<Path> directories, Journal journal
             reason = byRecords.givenUp() ? QuarantineReason.GIVEN_UP : QuarantineReason.SPLIT_BRAIN;
         }
         boolean byFile = overwriting.keep() == OverwritePlan.Keep.EVERYTHING;
-        return Optional.of(order(overwriting.own(), overwriting.other(), byFile, reason));
+        return Optional.of(request(overwriting.own(), overwriting.other(), byFile, reason));
     }
 
-    /** The order for the files with this fingerprint, which a first resync is about to replace. */
+    /**
+     * The request for the files with this fingerprint, which a first resync is about to replace.
+     */
     QuarantineRequest forFirstResync(long fingerprint) {
-        return order(fingerprint, 0, true, QuarantineReason.FIRST_RESYNC);
+        return request(fingerprint, 0, true, QuarantineReason.FIRST_RESYNC);
     }
 
-    private QuarantineRequest order(long own, long other, boolean byFile, QuarantineReason reason) {
+    private QuarantineRequest request(
+            long own, long other, boolean byFile, QuarantineReason reason) {
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         var heading = new ManifestLine.Heading(now, own, other, byFile, reason.text());
         var roots = new ArrayList<ManifestLine.Root>();
