@@ -228,13 +228,8 @@ public final class Heartbeats implements AutoCloseable {
         }
     }
 
-    /** Reads a limited batch, so that a flood on one network cannot starve the others. */
     private void receive(HeartbeatChannel channel) throws IOException {
-        ByteBuffer in = channel.socket.receive();
-        for (int taken = 1; in != null; taken++) {
-            open(channel, in);
-            in = taken < MAX_BATCH ? channel.socket.receive() : null;
-        }
+        channel.socket.receive(MAX_BATCH, in -> open(channel, in));
     }
 
     /** Of the channels that share the receiver's socket, the one that the sender has used. */

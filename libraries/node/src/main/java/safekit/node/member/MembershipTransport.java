@@ -312,11 +312,7 @@ public final class MembershipTransport {
     private void receive() throws IOException {
         for (SelectionKey key : selector.selectedKeys()) {
             var lan = (MemberLan) key.attachment();
-            ByteBuffer in = lan.socket.receive();
-            for (int taken = 1; in != null; taken++) {
-                open(lan, in);
-                in = taken < MAX_BATCH ? lan.socket.receive() : null;
-            }
+            lan.socket.receive(MAX_BATCH, in -> open(lan, in));
         }
         selector.selectedKeys().clear();
     }

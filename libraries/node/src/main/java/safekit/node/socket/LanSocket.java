@@ -13,6 +13,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.core.protocol.wire.Envelope;
 
@@ -103,12 +104,19 @@ public final class LanSocket {
         }
     }
 
-    /** The next datagram, between position and limit; null when none has arrived. */
-    public @Nullable ByteBuffer receive() throws IOException {
-        DatagramChannel open = channel;
-        in.clear();
-        sender = open == null ? null : open.receive(in);
-        return sender == null ? null : in.flip();
+    /**
+     * Passes on the datagrams that have arrived. The limit keeps a flood on one network from
+     * starving the others. A buffer is valid only during the call.
+     */
+    public void receive(int limit, Consumer<ByteBuffer> receiver) throws IOException {
+        for (int taken = 0; taken < limit; taken++) {
+            DatagramChannel open = channel;
+            sender = open == null ? null : open.receive(in.clear());
+            if (sender == null) {
+                return;
+            }
+            receiver.accept(in.flip());
+        }
     }
 
     /** The address from which the last datagram came; null before the first. */
