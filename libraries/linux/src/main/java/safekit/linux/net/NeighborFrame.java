@@ -64,7 +64,9 @@ final class NeighborFrame {
             MacAddress own, byte[] source, byte[] destination, ByteBuffer message) {
         int length = message.capacity();
         byte[] lengthAndProtocol = ByteBuffer.allocate(8).putInt(length).putInt(ICMP).array();
-        message.putShort(2, checksum(source, destination, lengthAndProtocol, message.array()));
+        var body = new byte[length];
+        message.get(0, body);
+        message.putShort(2, checksum(source, destination, lengthAndProtocol, body));
         ByteBuffer frame = ByteBuffer.allocate(MESSAGE + length);
         frame.put(group(destination).bytes()).put(own.bytes());
         frame.putShort((short) PacketSocket.IPV6);

@@ -44,7 +44,7 @@ public final class HostNames {
                         .formatted(host.host(), own.getHostAddress()));
     }
 
-    /** Whether the last checkup of this name failed. Returns at once. */
+    /** Whether the last lookup of this name failed. Returns at once. */
     public static boolean isUnresolved(HostAddress host) {
         return known.isUnresolved(host.key());
     }

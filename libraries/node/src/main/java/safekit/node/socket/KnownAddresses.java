@@ -70,7 +70,7 @@ final class KnownAddresses {
         }
     }
 
-    /** Whether the last checkup of the name failed. */
+    /** Whether the last lookup of the name failed. */
     boolean isUnresolved(String name) {
         return retryAt.containsKey(name);
     }
