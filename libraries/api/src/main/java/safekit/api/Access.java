@@ -27,9 +27,7 @@ public final class Access {
 
     private static void checkWeb(Arguments<?> arguments) throws CommandFailed {
         Operation<?> operation = arguments.operation();
-        if (operation.is(Trait.PEER)
-                || operation.is(Trait.PLUMBING)
-                || operation.is(Trait.CLIENT_SIDE)) {
+        if (!operation.isOpenToNetworkClients()) {
             throw forbidden(operation.name() + " is not available to network clients");
         }
         for (Parameter<?> each : operation.parameters()) {

@@ -28,14 +28,7 @@ public final class CommandFailed extends Exception {
 
     /** This failure with its underlying reason. */
     public CommandFailed because(String cause) {
-        return new CommandFailed(
-                new Problem(
-                        problem.code(),
-                        problem.message(),
-                        cause,
-                        problem.advice(),
-                        problem.nextSteps()),
-                exitCode);
+        return with(cause, problem.advice(), problem.nextSteps());
     }
 
     /**
@@ -45,14 +38,12 @@ public final class CommandFailed extends Exception {
      */
     public CommandFailed advise(String advice, String... commands) {
         String text = commands.length == 0 ? advice : advice.formatted((Object[]) commands);
+        return with(problem.cause(), text, List.of(commands));
+    }
+
+    private CommandFailed with(String cause, String advice, List<String> nextSteps) {
         return new CommandFailed(
-                new Problem(
-                        problem.code(),
-                        problem.message(),
-                        problem.cause(),
-                        text,
-                        List.of(commands)),
-                exitCode);
+                new Problem(problem.code(), problem.message(), cause, advice, nextSteps), exitCode);
     }
 
     /** This failure with another exit code than 1. */

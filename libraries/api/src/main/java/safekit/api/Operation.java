@@ -110,6 +110,10 @@ public record Operation<R extends Result>(
         return parameters.contains(Common.DRY_RUN) || parameters.contains(Common.DRY_RUN_OPTION);
     }
 
+    public boolean isOpenToNetworkClients() {
+        return !is(Trait.PEER) && !is(Trait.PLUMBING) && !is(Trait.CLIENT_SIDE);
+    }
+
     /** Whether a call gets a job. */
     public boolean isJob() {
         return kind == Kind.ACTION && !is(Trait.IMMEDIATE) && !is(Trait.PEER);
@@ -146,6 +150,25 @@ public record Operation<R extends Result>(
 
         public Builder<Done> action(String name, Role role) {
             return action(name, role, Done.class);
+        }
+
+        /** An Admin's change of settings that this node itself passes on to all others. */
+        public Builder<Changed> sharedChange(String name) {
+            return action(name, Role.ADMIN, Changed.class)
+                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY);
+        }
+
+        public <R extends Result> Builder<R> peerQuery(String name, Role role, Class<R> result) {
+            return query(name, role, result).is(Trait.PEER);
+        }
+
+        /** A request between daemons that needs the role Admin and is not in the command log. */
+        public <R extends Result> Builder<R> unauditedPeerAction(String name, Class<R> result) {
+            return action(name, Role.ADMIN, result).is(Trait.PEER, Trait.UNAUDITED);
+        }
+
+        public Builder<Done> unauditedPeerAction(String name) {
+            return unauditedPeerAction(name, Done.class);
         }
 
         public List<Operation<?>> operations() {
@@ -200,6 +223,11 @@ public record Operation<R extends Result>(
         /** Adds the options {@code -i} and {@code -u}, which name the author in the log. */
         public Builder<R> withAuthor() {
             return with(Common.IDENTITY, Common.USER);
+        }
+
+        /** Adds the required option {@code -m}, the author's options, and then these parameters. */
+        public Builder<R> withModuleAndAuthor(Parameter<?>... more) {
+            return with(Common.MODULE).withAuthor().with(more);
         }
 
         public Builder<R> in(Group other) {

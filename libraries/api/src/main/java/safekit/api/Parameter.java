@@ -153,60 +153,26 @@ public record Parameter<T>(
     }
 
     public Parameter<T> required() {
-        return new Parameter<>(
-                key,
-                type,
-                placement,
-                option,
-                label,
-                true,
-                choices,
-                defaultValue,
-                suggestions,
-                description);
+        return copy(true, defaultValue, suggestions, description);
     }
 
     public Parameter<T> withDefault(T value) {
-        return new Parameter<>(
-                key,
-                type,
-                placement,
-                option,
-                label,
-                isRequired,
-                choices,
-                encode(value),
-                suggestions,
-                description);
+        return copy(isRequired, encode(value), suggestions, description);
     }
 
     public Parameter<T> suggesting(Suggestions values) {
-        return new Parameter<>(
-                key,
-                type,
-                placement,
-                option,
-                label,
-                isRequired,
-                choices,
-                defaultValue,
-                values,
-                description);
+        return copy(isRequired, defaultValue, values, description);
     }
 
     /** This parameter with the explanation that help and man pages show. */
     public Parameter<T> described(String text) {
+        return copy(isRequired, defaultValue, suggestions, text);
+    }
+
+    private Parameter<T> copy(
+            boolean required, @Nullable String byDefault, Suggestions offered, String text) {
         return new Parameter<>(
-                key,
-                type,
-                placement,
-                option,
-                label,
-                isRequired,
-                choices,
-                defaultValue,
-                suggestions,
-                text);
+                key, type, placement, option, label, required, choices, byDefault, offered, text);
     }
 
     /** The value as it is sent in a request. */

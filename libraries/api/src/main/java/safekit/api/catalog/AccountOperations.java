@@ -67,49 +67,44 @@ public final class AccountOperations {
     public static final Parameter<String> STATE = Parameter.secret("state").required();
 
     public static final Operation<Changed> USER_ADD =
-            SUBJECT.action("user add", Role.ADMIN, Changed.class)
+            SUBJECT.sharedChange("user add")
                     .summary("add a user of the web service on all nodes")
                     .with(USER_NAME, ROLE_OPTION, PASSWORD)
-                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
                     .example(
                             "safekit user add alice --role Control",
                             "add an operator, and prompt for her password")
                     .add();
 
     public static final Operation<Changed> USER_PASSWD =
-            SUBJECT.action("user passwd", Role.ADMIN, Changed.class)
+            SUBJECT.sharedChange("user passwd")
                     .summary("change the password of a web user on all nodes")
                     .description("The user's sessions end.")
                     .with(USER_NAME, PASSWORD)
-                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
                     .example("safekit user passwd alice", "prompt for a new password")
                     .add();
 
     public static final Operation<Changed> USER_ROLE =
-            SUBJECT.action("user role", Role.ADMIN, Changed.class)
+            SUBJECT.sharedChange("user role")
                     .summary("change the role of a web user on all nodes")
                     .description("The last Admin keeps that role.")
                     .with(USER_NAME, ROLE)
-                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
                     .example("safekit user role alice Monitor", "let alice only read")
                     .add();
 
     public static final Operation<Changed> USER_REMOVE =
-            SUBJECT.action("user remove", Role.ADMIN, Changed.class)
+            SUBJECT.sharedChange("user remove")
                     .summary("remove a web user from all nodes")
                     .description("The last Admin cannot be removed.")
                     .with(USER_NAME)
-                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
                     .example("safekit user remove alice", "remove alice and end her sessions")
                     .add();
 
     public static final Operation<Changed> USER_LOGOUT =
-            SUBJECT.action("user logout", Role.ADMIN, Changed.class)
+            SUBJECT.sharedChange("user logout")
                     .summary("end the sessions of a web user on all nodes")
                     .description(
                             "This also applies to LDAP and OpenID Connect users. They can log in again unless the directory or the provider refuses them.")
                     .with(SESSION_USER, EVERYONE)
-                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
                     .example("safekit user logout alice", "make alice log in again")
                     .add();
 
@@ -135,12 +130,11 @@ public final class AccountOperations {
                     .add();
 
     public static final Operation<Changed> KEY_PUSH =
-            SUBJECT.action("apikey push", Role.ADMIN, Changed.class)
+            SUBJECT.sharedChange("apikey push")
                     .summary("send an API key to all nodes now")
                     .description(
                             "Nodes get new keys automatically, so this is only needed to confirm it: the command warns about each node that it cannot reach.")
                     .with(KEY_NAME)
-                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
                     .example("safekit apikey push prometheus", "check that all nodes have the key")
                     .add();
 
@@ -151,19 +145,15 @@ public final class AccountOperations {
                     .add();
 
     public static final Operation<Changed> KEY_DELETE =
-            SUBJECT.action("apikey delete", Role.ADMIN, Changed.class)
+            SUBJECT.sharedChange("apikey delete")
                     .summary("delete an API key on all nodes")
                     .with(KEY_NAME)
-                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
                     .example("safekit apikey delete prometheus", "revoke the key")
                     .add();
 
     /** Merges the caller's shared entries into those of the node, and returns the result. */
     public static final Operation<EncodedEntries> EXCHANGE =
-            SUBJECT.action("web exchange", Role.ADMIN, EncodedEntries.class)
-                    .with(STATE)
-                    .is(Trait.PEER, Trait.UNAUDITED)
-                    .add();
+            SUBJECT.unauditedPeerAction("web exchange", EncodedEntries.class).with(STATE).add();
 
     private AccountOperations() {}
 }

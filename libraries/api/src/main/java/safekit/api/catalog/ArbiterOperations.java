@@ -50,23 +50,20 @@ public final class ArbiterOperations {
 
     /** Releases without arbiters and fencing do not know this request, and so refuse it. */
     public static final Operation<Done> PROBE =
-            SUBJECT.action("arbiter probe", Role.ADMIN)
+            SUBJECT.unauditedPeerAction("arbiter probe")
                     .summary("succeed if this release supports arbiters and fencing")
-                    .is(Trait.PEER, Trait.UNAUDITED)
                     .add();
 
     public static final Operation<ModuleProtection> PROTECTION =
-            SUBJECT.action("arbiter protection", Role.ADMIN, ModuleProtection.class)
+            SUBJECT.unauditedPeerAction("arbiter protection", ModuleProtection.class)
                     .summary("report the active and the edited protection of a module")
                     .with(MODULE)
-                    .is(Trait.PEER, Trait.UNAUDITED)
                     .add();
 
     public static final Operation<Done> READ_BUCKET =
-            SUBJECT.action("arbiter bucket", Role.ADMIN)
+            SUBJECT.unauditedPeerAction("arbiter bucket")
                     .summary("succeed if this node can read the module's lock in a bucket")
                     .with(NODE, MODULE)
-                    .is(Trait.PEER, Trait.UNAUDITED)
                     .add();
 
     public static final Parameter<String> TASK =
@@ -78,10 +75,9 @@ public final class ArbiterOperations {
     public static final Parameter<String> TEXT = Parameter.text("text").described("what to write");
 
     public static final Operation<Done> TEST_BUCKET =
-            SUBJECT.action("arbiter trial", Role.ADMIN)
+            SUBJECT.unauditedPeerAction("arbiter trial")
                     .summary("read or write the scratch object of another node's test of a bucket")
                     .with(TASK, LOCATION, ETAG, TEXT)
-                    .is(Trait.PEER, Trait.UNAUDITED)
                     .add();
 
     private ArbiterOperations() {}

@@ -206,10 +206,9 @@ public final class ClusterOperations {
 
     /** No option of {@link #DECONFIG}: an older version would ignore that and leave at once. */
     public static final Operation<Done> MAY_LEAVE =
-            SUBJECT.action("cluster mayleave", Role.ADMIN)
+            SUBJECT.unauditedPeerAction("cluster mayleave")
                     .summary("fail if this node cannot leave the cluster")
                     .with(STOP_MODULES)
-                    .is(Trait.PEER, Trait.UNAUDITED)
                     .add();
 
     private ClusterOperations() {}

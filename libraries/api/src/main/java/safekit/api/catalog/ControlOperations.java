@@ -53,8 +53,7 @@ public final class ControlOperations {
                     .summary("start a module")
                     .description(
                             "The module finds its role by itself. The command returns when the module has begun to start, or after 3 s; use waitstart to learn whether the application runs. If the module is still stopping, the command waits for that first.")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .is(Trait.EVERYDAY)
                     .example("safekit start -m db", "start the module on this node")
                     .add();
@@ -64,8 +63,7 @@ public final class ControlOperations {
                     .summary("stop a module")
                     .description(
                             "If this node is the primary, the secondary takes over. The command returns when the module has accepted it. The module stays stopped until it is started again.")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .is(Trait.EVERYDAY)
                     .example("safekit stop -m db", "stop the module on this node")
                     .add();
@@ -97,8 +95,7 @@ public final class ControlOperations {
                     .summary("restart the application without a failover")
                     .description(
                             "Runs the stop scripts and then the start scripts. The node keeps its role and the virtual IP addresses.")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .example("safekit restart -m db", "restart the application on this node")
                     .add();
 
@@ -107,8 +104,7 @@ public final class ControlOperations {
                     .summary("stop a module completely and start it again")
                     .description(
                             "If this node is the primary, the secondary takes over in the meantime.")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .example("safekit stopstart -m db", "fail over and rejoin as secondary")
                     .add();
 
@@ -116,8 +112,7 @@ public final class ControlOperations {
             SUBJECT.action("forcestop", Role.CONTROL)
                     .summary("stop a module that does not react to stop")
                     .description("Whatever does not end in time is killed.")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .example("safekit forcestop -m db", "end a stop script that hangs")
                     .add();
 
@@ -126,9 +121,7 @@ public final class ControlOperations {
                     .summary("switch over: exchange the roles of primary and secondary")
                     .description(
                             "Run it on either node of a mirror while they are PRIM Ready and SECOND Ready. The command returns when the module has accepted it.")
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(NOSYNC)
+                    .withModuleAndAuthor(NOSYNC)
                     .is(Trait.EVERYDAY)
                     .example("safekit swap -m db", "move the application to the other node")
                     .add();
@@ -138,9 +131,7 @@ public final class ControlOperations {
                     .summary("start a mirror as primary")
                     .description(
                             "Use it for the first start, and when you know that the other node will not come back. It is refused while the other node is reachable and has newer data. The command returns when the module has accepted or refused the role; if the other node is unreachable, it reports after 3 s that the module is still waiting for it.")
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(FULLSYNC)
+                    .withModuleAndAuthor(FULLSYNC)
                     .example("safekit prim -m db", "start on the node that has the data")
                     .add();
 
@@ -149,8 +140,7 @@ public final class ControlOperations {
                     .summary("start a mirror as primary even if its data is inconsistent")
                     .description(
                             "Like prim, but also with outdated or partly resynced data. Changes that only the other node has are lost, or moved to its quarantine.")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .example(
                             "safekit primforce -m db",
                             "start although the other node's data is newer")
@@ -161,9 +151,7 @@ public final class ControlOperations {
                     .summary("start a mirror as secondary")
                     .description(
                             "It is refused if the other node is not primary. With fullsync, this node gives up its own data. The command returns when the module has accepted or refused the role.")
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(DISCARD, FULLSYNC)
+                    .withModuleAndAuthor(DISCARD, FULLSYNC)
                     .example("safekit second -m db", "start and resync from the primary")
                     .add();
 
@@ -172,9 +160,7 @@ public final class ControlOperations {
                     .summary("start as secondary and resync only files newer than a date")
                     .description(
                             "Like second, for a node on which a backup of that date has been restored.")
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(SINCE)
+                    .withModuleAndAuthor(SINCE)
                     .example(
                             "safekit secondforce -m db -d 2026-12-19",
                             "copy only what has changed since the backup")
@@ -222,8 +208,7 @@ public final class ControlOperations {
                     .summary("increment the restart loop counter")
                     .description(
                             "Counts one automatic repair. The exit code is 1 if that is more than maxloop allows.")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .is(Trait.IMMEDIATE)
                     .in(Group.SCRIPTING)
                     .example(
@@ -234,8 +219,7 @@ public final class ControlOperations {
     public static final Operation<Done> RESETLOOP =
             SUBJECT.action("resetloop", Role.CONTROL)
                     .summary("reset the restart loop counter")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .is(Trait.IMMEDIATE)
                     .in(Group.SCRIPTING)
                     .example("safekit resetloop -m db", "set the counter to 0")
@@ -245,8 +229,7 @@ public final class ControlOperations {
             SUBJECT.query("checkloop", Role.MONITOR, LoopStatus.class)
                     .summary("check whether the restart limit is reached")
                     .description("The exit code is 1 if maxloop has been exceeded.")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .in(Group.SCRIPTING)
                     .example("safekit checkloop -m db", "test whether another repair is allowed")
                     .add();

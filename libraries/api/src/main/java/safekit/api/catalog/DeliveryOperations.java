@@ -51,31 +51,29 @@ public final class DeliveryOperations {
                     .described("whether the new configuration stays");
 
     public static final Operation<DeliveryBegun> BEGIN =
-            SUBJECT.action("delivery begin", Role.ADMIN, DeliveryBegun.class)
+            SUBJECT.unauditedPeerAction("delivery begin", DeliveryBegun.class)
                     .summary("reserve a module for a delivery")
                     .with(MODULE, DELIVERY, SENDER, MISSED)
-                    .is(Trait.PEER, Trait.UNAUDITED)
                     .add();
 
     public static final Operation<Done> PART =
-            SUBJECT.action("delivery part", Role.ADMIN)
+            SUBJECT.unauditedPeerAction("delivery part")
                     .summary("receive a piece of the configuration")
                     .with(MODULE, DELIVERY, FIRST, DATA)
-                    .is(Trait.PEER, Trait.UNAUDITED)
                     .add();
 
     public static final Operation<Done> HOLD =
-            SUBJECT.action("delivery hold", Role.ADMIN)
+            SUBJECT.unauditedPeerAction("delivery hold")
                     .summary("save the edited files for nodes that are offline")
                     .with(MODULE, DELIVERY, VERSION, SENDER, MODULE_ID, KEY)
-                    .is(Trait.PEER, Trait.UNAUDITED, Trait.COORDINATES_NODES)
+                    .is(Trait.COORDINATES_NODES)
                     .add();
 
     public static final Operation<Done> CHECK =
-            SUBJECT.action("delivery check", Role.ADMIN)
+            SUBJECT.unauditedPeerAction("delivery check")
                     .summary("unpack and check the received configuration")
                     .with(MODULE, DELIVERY, VERSION, SENDER, MODULE_ID, KEY, STRICT)
-                    .is(Trait.PEER, Trait.UNAUDITED, Trait.COORDINATES_NODES)
+                    .is(Trait.COORDINATES_NODES)
                     .add();
 
     public static final Operation<Done> APPLY =
@@ -93,17 +91,15 @@ public final class DeliveryOperations {
                     .add();
 
     public static final Operation<Done> END =
-            SUBJECT.action("delivery end", Role.ADMIN)
+            SUBJECT.unauditedPeerAction("delivery end")
                     .summary("commit a delivery")
                     .with(MODULE, DELIVERY)
-                    .is(Trait.PEER, Trait.UNAUDITED)
                     .add();
 
     public static final Operation<DeliveryOutcome> OUTCOME =
-            SUBJECT.query("delivery outcome", Role.ADMIN, DeliveryOutcome.class)
+            SUBJECT.peerQuery("delivery outcome", Role.ADMIN, DeliveryOutcome.class)
                     .summary("report the configuration version of this node")
                     .with(MODULE)
-                    .is(Trait.PEER)
                     .add();
 
     public static final Operation<Done> SETTLE =

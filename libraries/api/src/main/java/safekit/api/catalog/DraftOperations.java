@@ -162,7 +162,7 @@ public final class DraftOperations {
                     .add();
 
     public static final Operation<ModuleImpact.Node> MODULE_IMPACT_HERE =
-            SUBJECT.query("impact module", Role.ADMIN, ModuleImpact.Node.class)
+            SUBJECT.peerQuery("impact module", Role.ADMIN, ModuleImpact.Node.class)
                     .summary("report what another node's userconfig.xml would do on this node")
                     .with(
                             Common.MODULE,
@@ -172,14 +172,12 @@ public final class DraftOperations {
                             SIGNATURE,
                             START_SCRIPTS,
                             LANGUAGE)
-                    .is(Trait.PEER)
                     .add();
 
     public static final Operation<ClusterImpact.Node> CLUSTER_IMPACT_HERE =
-            SUBJECT.query("impact cluster", Role.ADMIN, ClusterImpact.Node.class)
+            SUBJECT.peerQuery("impact cluster", Role.ADMIN, ClusterImpact.Node.class)
                     .summary("report what a cluster.xml would do on this node")
                     .with(CONTENT.required())
-                    .is(Trait.PEER)
                     .add();
 
     private DraftOperations() {}

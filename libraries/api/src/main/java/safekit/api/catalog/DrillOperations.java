@@ -74,9 +74,8 @@ public final class DrillOperations {
                     .add();
 
     public static final Operation<DrillReply> NODE =
-            SUBJECT.action("drill node", Role.ADMIN, DrillReply.class)
+            SUBJECT.unauditedPeerAction("drill node", DrillReply.class)
                     .with(Common.MODULE, TASK, ID, VALUE)
-                    .is(Trait.PEER, Trait.UNAUDITED)
                     .add();
 
     private DrillOperations() {}

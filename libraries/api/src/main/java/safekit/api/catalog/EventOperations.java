@@ -115,10 +115,9 @@ public final class EventOperations {
                     .add();
 
     public static final Operation<Timeline> NODE_TIMELINE =
-            SUBJECT.query("timeline node", Role.MONITOR, Timeline.class)
+            SUBJECT.peerQuery("timeline node", Role.MONITOR, Timeline.class)
                     .summary("show the past states of a module on this node")
                     .with(Common.MODULE, LIMIT)
-                    .is(Trait.PEER)
                     .add();
 
     public static final Operation<LogPage> LOG_HISTORY =

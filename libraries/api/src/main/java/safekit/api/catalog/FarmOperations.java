@@ -1,6 +1,5 @@
 package safekit.api.catalog;
 
-import static safekit.api.Common.MODULE;
 import static safekit.api.Common.OPTIONAL_MODULE;
 
 import safekit.api.Done;
@@ -20,16 +19,8 @@ public final class FarmOperations {
                     .asWord("all|none|group")
                     .required()
                     .described("none rejects the traffic; all or the name of a group accepts it");
-    public static final Parameter<String> SECOND =
-            Parameter.text("second")
-                    .asWord("all|none|group")
-                    .required()
-                    .described("checked like the first word, and otherwise ignored");
-    public static final Parameter<String> THIRD =
-            Parameter.text("third")
-                    .asWord("all|none|group")
-                    .required()
-                    .described("checked like the first word, and otherwise ignored");
+    public static final Parameter<String> SECOND = ignoredWord("second");
+    public static final Parameter<String> THIRD = ignoredWord("third");
 
     public static final Operation<FarmShares> VIP_LIST =
             SUBJECT.query("vip list", Role.MONITOR, FarmShares.class)
@@ -45,16 +36,14 @@ public final class FarmOperations {
                     .summary("set the virtual IP addresses of a stopped module")
                     .description(
                             "The module's wrapper scripts use this command to run the application by hand.")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .example("safekit vip set -m db", "set the addresses without starting db")
                     .add();
 
     public static final Operation<Done> VIP_REMOVE =
             SUBJECT.action("vip remove", Role.CONTROL)
                     .summary("remove the virtual IP addresses of a stopped module")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .example("safekit vip remove -m db", "undo vip set")
                     .add();
 
@@ -62,13 +51,18 @@ public final class FarmOperations {
             SUBJECT.action("vip groups", Role.CONTROL)
                     .summary("accept or reject a farm's traffic on this node")
                     .description("For the scripts of a farm with scriptcontrol=\"on\".")
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(FIRST, SECOND, THIRD)
+                    .withModuleAndAuthor(FIRST, SECOND, THIRD)
                     .example(
                             "safekit vip groups all all all -m web",
                             "accept the traffic of all groups")
                     .add();
 
     private FarmOperations() {}
+
+    private static Parameter<String> ignoredWord(String key) {
+        return Parameter.text(key)
+                .asWord(FIRST.label())
+                .required()
+                .described("checked like the first word, and otherwise ignored");
+    }
 }

@@ -180,17 +180,15 @@ public final class InitOperations {
                     .add();
 
     public static final Operation<Done> CHECK_HERE =
-            SUBJECT.action("init check", Role.ADMIN)
+            SUBJECT.unauditedPeerAction("init check")
                     .summary("fail if an answer does not fit on this node")
                     .with(MODULE, IP, DIRECTORY, MAY_BE_MISSING, SERVICES)
-                    .is(Trait.PEER, Trait.UNAUDITED)
                     .add();
 
     public static final Operation<NodeData> COUNT_DATA =
-            SUBJECT.query("init data", Role.ADMIN, NodeData.class)
+            SUBJECT.peerQuery("init data", Role.ADMIN, NodeData.class)
                     .summary("count the files in a module's replicated directories")
                     .with(Common.MODULE)
-                    .is(Trait.PEER)
                     .add();
 
     public static final Operation<Done> CREATE_DIRECTORY =

@@ -21,10 +21,8 @@ public final class JobOperations {
                     .described("the job, as job list shows it");
 
     public static final Parameter<Integer> TIMEOUT =
-            Parameter.number("seconds")
-                    .asOption("-t", "seconds")
-                    .withDefault(0)
-                    .described("show the running job after this time; 0 means no limit");
+            ControlOperations.TIMEOUT.described(
+                    "show the running job after this time; 0 means no limit");
 
     public static final Operation<JobList> LIST =
             SUBJECT.query("job list", Role.MONITOR, JobList.class)
@@ -65,9 +63,8 @@ public final class JobOperations {
 
     /** Older versions ignore a request's expected state and output format, and lack this. */
     public static final Operation<Done> SUPPORTED =
-            SUBJECT.query("job supported", Role.MONITOR, Done.class)
+            SUBJECT.peerQuery("job supported", Role.MONITOR, Done.class)
                     .summary("succeed if this version can run the actions of the REST API")
-                    .is(Trait.PEER)
                     .add();
 
     private JobOperations() {}

@@ -6,9 +6,7 @@ import safekit.api.Done;
 import safekit.api.Operation;
 import safekit.api.Operation.Group;
 import safekit.api.Operation.Subject;
-import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
-import safekit.api.Role;
 import safekit.api.cluster.LockReply;
 
 /** The requests to an arbiter (docs/protocol/orders.md). Their names and keys are a wire format. */
@@ -39,17 +37,15 @@ public final class LockOperations {
             Parameter.flag("verified").described("the sender's data is known to be current");
 
     public static final Operation<LockReply> LOCK =
-            SUBJECT.action("arbiter lock", Role.ADMIN, LockReply.class)
+            SUBJECT.unauditedPeerAction("arbiter lock", LockReply.class)
                     .summary("ask for a module's lock, or release it")
                     .with(MODULE, PAIR, POSITION, TYPE, NUMBER, EPOCH, STEPS, PEER_STEPS, VERIFIED)
-                    .is(Trait.PEER, Trait.UNAUDITED)
                     .add();
 
     public static final Operation<Done> FORGET =
-            SUBJECT.action("arbiter forget", Role.ADMIN)
+            SUBJECT.unauditedPeerAction("arbiter forget")
                     .summary("delete the record of a module's lock")
                     .with(MODULE)
-                    .is(Trait.PEER, Trait.UNAUDITED)
                     .add();
 
     private LockOperations() {}

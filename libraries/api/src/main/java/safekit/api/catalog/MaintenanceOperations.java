@@ -64,8 +64,7 @@ public final class MaintenanceOperations {
             SUBJECT.action("maintenance off", Role.CONTROL)
                     .summary("end the maintenance on all nodes")
                     .description("Checkers, process monitoring and failover resume.")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .example("safekit maintenance off -m db", "end the maintenance early")
                     .add();
 

@@ -93,9 +93,7 @@ public final class ModuleOperations {
     public static final Operation<Done> UNINSTALL =
             SUBJECT.action("module uninstall", Role.ADMIN)
                     .summary("back up and remove a module")
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(DISCARD)
+                    .withModuleAndAuthor(DISCARD)
                     .description(
                             "The module must be stopped. A backup without its key stays in SAFE/Application_Modules/backup. Replicated data and quarantines are kept.")
                     .example(
@@ -129,8 +127,7 @@ public final class ModuleOperations {
     public static final Operation<Done> GENKEY =
             SUBJECT.action("module genkey", Role.ADMIN)
                     .summary("create a module's key")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .description(
                             "The key encrypts and authenticates the traffic between the module's nodes, from the next config on. All nodes need the same conf/modulekey.dat, which -E copies to them.")
                     .example("safekit module genkey -m db", "stop using the cluster's key for db")
@@ -139,8 +136,7 @@ public final class ModuleOperations {
     public static final Operation<Done> DELKEY =
             SUBJECT.action("module delkey", Role.ADMIN)
                     .summary("delete a module's key")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .description(
                             "From the next config on, the module uses the cluster's key again.")
                     .example("safekit module delkey -m db", "return to the cluster's key")
@@ -221,8 +217,7 @@ public final class ModuleOperations {
     public static final Operation<Done> DECONFIG =
             SUBJECT.action("deconfig", Role.ADMIN)
                     .summary("remove a module's active configuration")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .description("The module must be stopped. Its files, logs and data are kept.")
                     .example("safekit deconfig -m db", "release the directories and ports of db")
                     .add();

@@ -268,9 +268,7 @@ public final class MonitoringOperations {
             SUBJECT.action("set", Role.CONTROL)
                     .summary("set a resource")
                     .description("Custom checkers report their results with this command.")
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(RESOURCE, VALUE, NO_LOG, ALWAYS_LOG)
+                    .withModuleAndAuthor(RESOURCE, VALUE, NO_LOG, ALWAYS_LOG)
                     .is(Trait.IMMEDIATE)
                     .in(Group.SCRIPTING)
                     .example(
@@ -303,23 +301,20 @@ public final class MonitoringOperations {
                     .add();
 
     public static final Operation<NodeStatus> STATUS_NODE =
-            SUBJECT.query("status node", Role.MONITOR, NodeStatus.class)
+            SUBJECT.peerQuery("status node", Role.MONITOR, NodeStatus.class)
                     .summary("check this node's modules now, and report them with its problems")
-                    .is(Trait.PEER)
                     .add();
 
     public static final Operation<HealthFacts> HEALTHCHECK_FACTS =
-            SUBJECT.query("healthcheck facts", Role.ADMIN, HealthFacts.class)
+            SUBJECT.peerQuery("healthcheck facts", Role.ADMIN, HealthFacts.class)
                     .summary("collect this node's facts for the health check of a module")
                     .with(MODULE, FULL_CHECK)
-                    .is(Trait.PEER)
                     .add();
 
     public static final Operation<HealthFacts> HEALTHCHECK_ACCOUNTS =
-            SUBJECT.query("healthcheck accounts", Role.ADMIN, HealthFacts.class)
+            SUBJECT.peerQuery("healthcheck accounts", Role.ADMIN, HealthFacts.class)
                     .summary("look up users and groups, and read this node's clock")
                     .with(USERS, GROUPS)
-                    .is(Trait.PEER)
                     .add();
 
     private MonitoringOperations() {}

@@ -149,12 +149,11 @@ public final class NotificationOperations {
                     .add();
 
     public static final Operation<Changed> SET_MAIL =
-            SUBJECT.action("notification set mail", Role.ADMIN, Changed.class)
+            SUBJECT.sharedChange("notification set mail")
                     .summary("add or change a mail target on all nodes")
                     .description("A new target needs --host, --from and --to. " + CHANGING)
                     .with(NAME, HOST, PORT, PROTOCOL, FROM, TO, LOGIN, PASSWORD, CA_FILE, CA)
                     .with(EVENTS, MODULES, LEVELS, KEYS, DELAY, KEEPALIVE)
-                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
                     .example(
                             "safekit notification set mail ops --host mail.example.com --from safekit@example.com --to ops@example.com",
                             "send mail through a relay that needs no login")
@@ -164,36 +163,33 @@ public final class NotificationOperations {
                     .add();
 
     public static final Operation<Changed> SET_WEBHOOK =
-            SUBJECT.action("notification set webhook", Role.ADMIN, Changed.class)
+            SUBJECT.sharedChange("notification set webhook")
                     .summary("add or change a webhook target on all nodes")
                     .description("A new target needs --url. " + CHANGING)
                     .with(NAME, URL, FORMAT, TEMPLATE, SECRET, TOKEN, PROXY, CA_FILE, CA)
                     .with(EVENTS, MODULES, LEVELS, KEYS, DELAY, KEEPALIVE)
-                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
                     .example(
                             "safekit notification set webhook chat --format slack --url -",
                             "post to Slack, and prompt for the URL")
                     .add();
 
     public static final Operation<Changed> SET_PROGRAM =
-            SUBJECT.action("notification set program", Role.ADMIN, Changed.class)
+            SUBJECT.sharedChange("notification set program")
                     .summary("add or change a program target on all nodes")
                     .description(
                             "The program runs as the user safekit-notify and reads each event as JSON from standard input. "
                                     + CHANGING)
                     .with(NAME, COMMAND, ARGUMENTS)
                     .with(EVENTS, MODULES, LEVELS, KEYS, DELAY, KEEPALIVE)
-                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
                     .example(
                             "safekit notification set program pager --command /usr/local/bin/page",
                             "run a program for each event")
                     .add();
 
     public static final Operation<Changed> REMOVE =
-            SUBJECT.action("notification remove", Role.ADMIN, Changed.class)
+            SUBJECT.sharedChange("notification remove")
                     .summary("remove a notification target from all nodes")
                     .with(NAME)
-                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
                     .example("safekit notification remove ops", "send nothing more to ops")
                     .add();
 
@@ -239,14 +235,11 @@ public final class NotificationOperations {
 
     /** Applies the shared settings on a node, and returns the status of that node alone. */
     public static final Operation<NotificationStatus> NODE_STATUS =
-            SUBJECT.query("notification node", Role.ADMIN, NotificationStatus.class)
-                    .is(Trait.PEER)
-                    .add();
+            SUBJECT.peerQuery("notification node", Role.ADMIN, NotificationStatus.class).add();
 
     public static final Operation<TestReport.OfNode> NODE_TEST =
-            SUBJECT.action("notification nodetest", Role.ADMIN, TestReport.OfNode.class)
+            SUBJECT.unauditedPeerAction("notification nodetest", TestReport.OfNode.class)
                     .with(ANY_NAME)
-                    .is(Trait.PEER, Trait.UNAUDITED)
                     .add();
 
     private NotificationOperations() {}

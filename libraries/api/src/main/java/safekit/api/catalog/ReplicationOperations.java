@@ -57,8 +57,7 @@ public final class ReplicationOperations {
     public static final Operation<Done> RFSSYNC_FULL =
             SUBJECT.action("rfssync full", Role.CONTROL)
                     .summary("make the next resync compare everything")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .example(
                             "safekit rfssync full -m db",
                             "repair the differences that rfsverify has found")
@@ -69,9 +68,7 @@ public final class ReplicationOperations {
                     .summary("seed the secondary from a backup of the primary")
                     .description(
                             "Records that a backup has been made on the primary, or restored on the secondary. The next resync copies only what has changed since then.")
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(BACKUP_ROLE, BACKUP_ID)
+                    .withModuleAndAuthor(BACKUP_ROLE, BACKUP_ID)
                     .example(
                             "safekit rfssync external prim backup7 -m db",
                             "on the primary, for the backup")
@@ -85,9 +82,7 @@ public final class ReplicationOperations {
                     .summary("like rfssync external, without change detection")
                     .description(
                             "The data is not write-protected between the backup or restore and the next start.")
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(BACKUP_ROLE, BACKUP_ID)
+                    .withModuleAndAuthor(BACKUP_ROLE, BACKUP_ID)
                     .example(
                             "safekit rfssync -d second backup7 -m db",
                             "on the secondary, after restoring the backup")
@@ -97,16 +92,14 @@ public final class ReplicationOperations {
             SUBJECT.action("rfs open", Role.ADMIN)
                     .summary("lift the write protection of a stopped module's data")
                     .description("The next resync compares everything.")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .example("safekit rfs open -m db", "allow a backup to be restored")
                     .add();
 
     public static final Operation<Done> RFS_CLOSE =
             SUBJECT.action("rfs close", Role.ADMIN)
                     .summary("restore the write protection")
-                    .with(MODULE)
-                    .withAuthor()
+                    .withModuleAndAuthor()
                     .example("safekit rfs close -m db", "protect the data again after rfs open")
                     .add();
 

@@ -8,7 +8,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Common;
 import safekit.api.Operation;
-import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.monitoring.Remedy.Action;
 
@@ -41,7 +40,8 @@ public final class SuggestedCommands {
             Operation<?> operation = Catalog.find(String.join(" ", words.subList(start, end)));
             if (operation != null) {
                 var rest = new ArrayDeque<>(words.subList(end, words.size()));
-                if (!isOpenToClients(operation) || !readArguments(operation, rest, values)) {
+                if (!operation.isOpenToNetworkClients()
+                        || !readArguments(operation, rest, values)) {
                     return null;
                 }
                 String module = values.remove(Common.MODULE.key());
@@ -49,12 +49,6 @@ public final class SuggestedCommands {
             }
         }
         return null;
-    }
-
-    private static boolean isOpenToClients(Operation<?> operation) {
-        return !operation.is(Trait.PEER)
-                && !operation.is(Trait.PLUMBING)
-                && !operation.is(Trait.CLIENT_SIDE);
     }
 
     /** Returns whether all words were understood and no required parameter is missing. */

@@ -80,9 +80,8 @@ public final class SupportOperations {
                     .add();
 
     public static final Operation<ThreadDump> THREADS =
-            SUBJECT.query("threads", Role.ADMIN, ThreadDump.class)
+            SUBJECT.peerQuery("threads", Role.ADMIN, ThreadDump.class)
                     .summary("show the stack traces of safeadmin")
-                    .is(Trait.PEER)
                     .add();
 
     /** The operations that run in the collector process, which needs no safeadmin. */

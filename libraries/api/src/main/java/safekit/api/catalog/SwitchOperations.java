@@ -41,9 +41,7 @@ public final class SwitchOperations {
                     .description(
                             "With failover off, the secondary waits instead of taking over from a lost primary. Run the command on both nodes."
                                     + SWITCH)
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(VALUE)
+                    .withModuleAndAuthor(VALUE)
                     .is(Trait.IMMEDIATE)
                     .example("safekit failover off -m db", "keep this node from taking over")
                     .add();
@@ -54,9 +52,7 @@ public final class SwitchOperations {
                     .description(
                             "This includes their failover rules. Witnesses are still queried."
                                     + SWITCH)
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(VALUE)
+                    .withModuleAndAuthor(VALUE)
                     .is(Trait.IMMEDIATE)
                     .example("safekit checker off -m db", "ignore the checkers on this node")
                     .add();
@@ -67,9 +63,7 @@ public final class SwitchOperations {
                     .description(
                             "With monitoring off, a process or service that ends triggers no action."
                                     + SWITCH)
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(ERRD_VALUE)
+                    .withModuleAndAuthor(ERRD_VALUE)
                     .is(Trait.IMMEDIATE)
                     .example("safekit errd off -m db", "stop a service by hand without a failover")
                     .add();
@@ -77,9 +71,7 @@ public final class SwitchOperations {
     public static final Operation<Done> ERRD_ENABLE =
             SUBJECT.action("errd enable", Role.CONTROL)
                     .summary("monitor the processes of a class")
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(PROCESS_CLASS)
+                    .withModuleAndAuthor(PROCESS_CLASS)
                     .is(Trait.IMMEDIATE)
                     .in(Group.SCRIPTING)
                     .example(
@@ -90,9 +82,7 @@ public final class SwitchOperations {
     public static final Operation<Done> ERRD_DISABLE =
             SUBJECT.action("errd disable", Role.CONTROL)
                     .summary("stop monitoring the processes of a class")
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(PROCESS_CLASS)
+                    .withModuleAndAuthor(PROCESS_CLASS)
                     .is(Trait.IMMEDIATE)
                     .in(Group.SCRIPTING)
                     .example(
@@ -114,9 +104,7 @@ public final class SwitchOperations {
                     .summary("set whether a module starts at boot")
                     .description(
                             "The setting lasts until it is changed, or until safekit config applies a userconfig.xml that has boot=\"on\" or boot=\"off\".")
-                    .with(MODULE)
-                    .withAuthor()
-                    .with(VALUE)
+                    .withModuleAndAuthor(VALUE)
                     .is(Trait.IMMEDIATE)
                     .in(Group.CONTROL)
                     .example("safekit boot on -m db", "start the module with the server")

@@ -46,9 +46,8 @@ public final class UpgradeOperations {
                     .add();
 
     public static final Operation<UpgradeStatus> UPGRADE_NODE =
-            SUBJECT.query("upgrade node", Role.ADMIN, UpgradeStatus.class)
+            SUBJECT.peerQuery("upgrade node", Role.ADMIN, UpgradeStatus.class)
                     .summary("report this node's running and installed version, and its modules")
-                    .is(Trait.PEER)
                     .add();
 
     public static final Operation<Done> UPGRADE_RESTART =

@@ -65,16 +65,11 @@ public record DrillReport(
             @Nullable String diagnostics) {}
 
     public static DrillReport of(DrillPlan plan, Language language) {
-        List<Step> steps =
-                plan.steps().stream()
-                        .map(
-                                each ->
-                                        new Step(
-                                                each,
-                                                language.render(plan.setup().title(each)),
-                                                Outcome.PLANNED,
-                                                null))
-                        .toList();
+        var steps = new ArrayList<Step>();
+        for (DrillStep each : plan.steps()) {
+            String title = language.render(plan.setup().title(each));
+            steps.add(new Step(each, title, Outcome.PLANNED, null));
+        }
         return of(Drill.planned(plan.setup()), steps, plan.consequences(), Roles.PENDING, language);
     }
 
@@ -84,21 +79,13 @@ public record DrillReport(
         for (Drill.Entry each : drill.steps()) {
             Outcome outcome =
                     steps.size() == drill.steps().size() - 1 ? drill.outcome() : Outcome.PASSED;
-            steps.add(
-                    new Step(
-                            each.step(),
-                            language.render(drill.setup().title(each.step())),
-                            outcome,
-                            each.outage()));
+            String title = language.render(drill.setup().title(each.step()));
+            steps.add(new Step(each.step(), title, outcome, each.outage()));
         }
         Roles otherwise =
                 stored.phase() == DrillRecord.Phase.OPEN ? Roles.PENDING : Roles.NOT_RESTORED;
-        return of(
-                drill,
-                steps,
-                stored.conclusions(),
-                drill.restored() ? Roles.RESTORED : otherwise,
-                language);
+        Roles roles = drill.restored() ? Roles.RESTORED : otherwise;
+        return of(drill, steps, stored.conclusions(), roles, language);
     }
 
     private static DrillReport of(
@@ -113,15 +100,7 @@ public record DrillReport(
                                 problem.code().name(),
                                 problem.what(language),
                                 problem.cause(language),
-                                problem.remedies().stream()
-                                        .map(
-                                                fix ->
-                                                        new Remedy(
-                                                                language.render(fix.when()),
-                                                                fix.node(),
-                                                                fix.command(),
-                                                                null))
-                                        .toList(),
+                                Remedy.of(problem.remedies(), _ -> null, language),
                                 problem.code().manual(),
                                 problem.diagnostics(language));
         return new DrillReport(
@@ -153,17 +132,11 @@ public record DrillReport(
                 out.line("  %d. %s".formatted(i + 1, steps.get(i).title()));
             }
         } else {
+            var highlight = failure == null ? Printer.Highlight.GOOD : Printer.Highlight.BAD;
             out.line(
                     "Failover drill of %s, started %s by %s: %s"
                             .formatted(
-                                    module,
-                                    started,
-                                    author,
-                                    out.paint(
-                                            failure == null
-                                                    ? Printer.Highlight.GOOD
-                                                    : Printer.Highlight.BAD,
-                                            word(outcome))));
+                                    module, started, author, out.paint(highlight, word(outcome))));
             printTable(out);
         }
         out.line("");

@@ -1,5 +1,6 @@
 package safekit.api.monitoring;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,21 +76,22 @@ public record Layout(
             var farm = config.farm();
             var vip = config.vip();
             Replication replication = Replication.of(config, cluster);
+            var heartbeats = new ArrayList<Heartbeat>();
+            if (heart != null) {
+                for (var each : heart.heartbeats()) {
+                    String lan = lanName(each.lan(), cluster);
+                    boolean replicates = replication != null && replication.lan().equals(lan);
+                    heartbeats.add(
+                            new Heartbeat(
+                                    each.ident(), lan, "heartbeat." + each.ident(), replicates));
+                }
+            }
             return new Module(
                     name,
                     config.mode().word(),
                     nodes,
                     config.virtualAddresses().stream().map(VirtualIp::of).toList(),
-                    heart == null
-                            ? List.of()
-                            : heart.heartbeats().stream()
-                                    .map(
-                                            each ->
-                                                    Heartbeat.of(
-                                                            each.ident(),
-                                                            lanName(each.lan(), cluster),
-                                                            replication))
-                                    .toList(),
+                    heartbeats,
                     replication,
                     farm == null
                             ? List.of()
@@ -109,15 +111,7 @@ public record Layout(
     }
 
     /** A heartbeat of a mirror, its resource, and whether its lan carries the replication. */
-    public record Heartbeat(String ident, String lan, String resource, boolean replication) {
-        static Heartbeat of(String ident, String lan, @Nullable Replication replication) {
-            return new Heartbeat(
-                    ident,
-                    lan,
-                    "heartbeat." + ident,
-                    replication != null && replication.lan().equals(lan));
-        }
-    }
+    public record Heartbeat(String ident, String lan, String resource, boolean replication) {}
 
     /**
      * The replicated directories.

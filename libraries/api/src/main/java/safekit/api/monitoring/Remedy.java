@@ -28,7 +28,7 @@ public record Remedy(String when, String node, String command, @Nullable Action 
         @Nullable Action parse(String command);
     }
 
-    static List<Remedy> of(List<Fix> steps, Parser commands, Language language) {
+    public static List<Remedy> of(List<Fix> steps, Parser commands, Language language) {
         return steps.stream()
                 .map(
                         each ->
