@@ -121,10 +121,10 @@ public final class CertificateRules {
                                         ? phrase("certificate.willRefuse")
                                         : phrase("certificate.refuse"));
         if (validity == Validity.NOT_YET_VALID) {
-            return problem.with("advice", phrase("certificate.clock")).fixedBy(Fix.run("date -u"));
+            return problem.with("advice", phrase("certificate.clock")).fixedBy("date -u");
         }
         if (server.isFromClusterCa()) {
-            return problem.fixedBy(Fix.run(isCa ? REPLACE_CA : RENEW));
+            return problem.fixedBy(isCa ? REPLACE_CA : RENEW);
         }
         return problem.with("advice", phrase("certificate.foreign"))
                 .fixedBy(
@@ -144,9 +144,6 @@ public final class CertificateRules {
 
     /** The problem that a certificate was due and could not be issued. */
     public static Problem notIssued(String cause) {
-        return ProblemCode.CERTIFICATE_NOT_ISSUED
-                .here()
-                .with("error", cause)
-                .fixedBy(Fix.run(RENEW));
+        return ProblemCode.CERTIFICATE_NOT_ISSUED.here().with("error", cause).fixedBy(RENEW);
     }
 }

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import safekit.core.config.compare.Difference.Kind;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.farm.MemberTable;
@@ -37,6 +38,10 @@ public final class Differences {
     private record Group(String value, List<Said> nodes) {
         long date() {
             return nodes.stream().mapToLong(each -> each.module().date()).max().orElse(0);
+        }
+
+        Text describe() {
+            return phrase("differs.value", Text.join(", ", names()), value);
         }
 
         List<String> names() {
@@ -92,25 +97,14 @@ public final class Differences {
     private void compare(String name, List<Said> all) {
         List<Group> modes = groups(all, said -> said.module().mode().word());
         if (modes.size() > 1) {
-            add(
-                    name,
-                    Difference.Kind.MODE,
-                    modes,
-                    phrase("differs.mode", name, values(modes)),
-                    phrase(
-                            "align.reinstall",
-                            Text.join(", ", wrongNodes(modes)),
-                            rightNode(modes)));
+            Text advice =
+                    phrase("align.reinstall", Text.join(", ", wrongNodes(modes)), rightNode(modes));
+            add(name, Kind.MODE, modes, phrase("differs.mode", name, values(modes)), advice);
             return;
         }
         List<Group> ids = groups(all, said -> "" + said.module().id());
         if (ids.size() > 1) {
-            add(
-                    name,
-                    Difference.Kind.ID,
-                    ids,
-                    phrase("differs.id", name, values(ids)),
-                    idAdvice(name, ids));
+            add(name, Kind.ID, ids, phrase("differs.id", name, values(ids)), idAdvice(name, ids));
         }
         int before = found.size();
         settings(name, all);
@@ -120,12 +114,7 @@ public final class Differences {
                     signatures.stream()
                             .map(group -> String.join(", ", group.names()))
                             .collect(Collectors.joining(" | "));
-            addExport(
-                    name,
-                    Difference.Kind.FILES,
-                    all,
-                    signatures,
-                    phrase("differs.files", name, sides));
+            addExport(name, Kind.FILES, all, signatures, phrase("differs.files", name, sides));
         }
     }
 
@@ -145,12 +134,12 @@ public final class Differences {
             }
             if (setting.equals(SharedSettings.KEY)) {
                 Text sentence = phrase("differs.key", name, values(groups));
-                add(name, Difference.Kind.KEY, groups, sentence, keyAdvice(name, groups));
+                add(name, Kind.KEY, groups, sentence, keyAdvice(name, groups));
             } else if (isCommit && groups(telling, each -> each.module().signature()).size() == 1) {
                 addIgnoredCommit(name, all, groups);
             } else {
                 Text sentence = phrase("differs.setting", name, setting, values(groups));
-                addExport(name, Difference.Kind.SETTING, all, groups, sentence);
+                addExport(name, Kind.SETTING, all, groups, sentence);
             }
         }
     }
@@ -162,14 +151,8 @@ public final class Differences {
         String older = String.join(", ", groups.get(firstSyncs ? 1 : 0).names());
         Text sentence = phrase("differs.commit", name, older);
         Text advice = phrase("align.upgrade", older, source);
-        found.add(
-                new Difference(
-                        name,
-                        Difference.Kind.SETTING,
-                        List.of(source),
-                        sentence,
-                        advice,
-                        exportCommand(name, all)));
+        String command = exportCommand(name, all);
+        found.add(new Difference(name, Kind.SETTING, List.of(source), sentence, advice, command));
     }
 
     /**
@@ -204,16 +187,7 @@ public final class Differences {
     }
 
     private static Text values(List<Group> groups) {
-        return Text.join(
-                "; ",
-                groups.stream()
-                        .map(
-                                group ->
-                                        phrase(
-                                                "differs.value",
-                                                Text.join(", ", group.names()),
-                                                group.value()))
-                        .toList());
+        return Text.join("; ", groups.stream().map(Group::describe).toList());
     }
 
     /** The nodes grouped by their value; the group with the right value comes first. */
@@ -230,23 +204,16 @@ public final class Differences {
     }
 
     /** Adds a difference whose repair ends with configuring the nodes outside the first group. */
-    private void add(
-            String name, Difference.Kind kind, List<Group> groups, Text sentence, Text advice) {
-        found.add(
-                new Difference(
-                        name,
-                        kind,
-                        wrongNodes(groups),
-                        sentence,
-                        advice,
-                        "safekit config -m " + name));
+    private void add(String name, Kind kind, List<Group> groups, Text sentence, Text advice) {
+        String command = "safekit config -m " + name;
+        found.add(new Difference(name, kind, wrongNodes(groups), sentence, advice, command));
     }
 
     /**
      * Adds a difference that is repaired by exporting the module from a node of the first group.
      */
     private void addExport(
-            String name, Difference.Kind kind, List<Said> all, List<Group> groups, Text sentence) {
+            String name, Kind kind, List<Said> all, List<Group> groups, Text sentence) {
         String source = rightNode(groups);
         Text advice = phrase("align.export", source);
         String command = exportCommand(name, all);

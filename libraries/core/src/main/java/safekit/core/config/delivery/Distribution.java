@@ -52,15 +52,13 @@ public final class Distribution {
         order.remove(giver);
         order.add(giver);
         String refused = refused(order, nodes);
-        if (!refused.isEmpty()) {
-            return new Result(refused, untold(order, Step.UNDO, nodes));
-        }
-        return new Result("", untold(order, Step.END, nodes));
+        Step last = refused.isEmpty() ? Step.END : Step.UNDO;
+        return new Result(refused, order.stream().filter(node -> !nodes.does(node, last)).toList());
     }
 
     private static String refused(List<String> order, Nodes nodes) {
         for (Step step : new Step[] {Step.BEGIN, Step.CHECK, Step.APPLY}) {
-            // Of two administrators one has the first node, and so all of them.
+            // Reserve in sorted order, so that one of two concurrent deliveries gets all nodes.
             List<String> now = step == Step.BEGIN ? order.stream().sorted().toList() : order;
             for (String node : now) {
                 if (!nodes.does(node, step)) {
@@ -69,9 +67,5 @@ public final class Distribution {
             }
         }
         return "";
-    }
-
-    private static List<String> untold(List<String> order, Step step, Nodes nodes) {
-        return order.stream().filter(node -> !nodes.does(node, step)).toList();
     }
 }

@@ -6,6 +6,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import safekit.core.base.LineFormat;
 
 /**
  * What a node has in the directories that are to be replicated.
@@ -18,6 +19,14 @@ public record DataSummary(long files, long bytes, long newestChange, boolean com
     /** Of a node that did not answer. */
     public static final DataSummary UNKNOWN = new DataSummary(0, 0, 0, false);
 
+    private static final LineFormat<DataSummary> LINE =
+            new LineFormat<>(
+                    DataSummary.class,
+                    "%s %s %s %s",
+                    "\\d{1,18}",
+                    "\\d{1,18}",
+                    "\\d{1,15}",
+                    "true|false");
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT);
 
@@ -28,20 +37,12 @@ public record DataSummary(long files, long bytes, long newestChange, boolean com
 
     /** The line that a node sends. */
     public String print() {
-        return files + " " + bytes + " " + newestChange + " " + complete;
+        return LINE.print(this);
     }
 
     /** Reads a line of {@link #print}; null if it is none. */
     public static @Nullable DataSummary parse(String line) {
-        if (!line.matches("([0-9]{1,18} ){2}[0-9]{1,15} (true|false)")) {
-            return null;
-        }
-        String[] words = line.split(" ", -1);
-        return new DataSummary(
-                Long.parseLong(words[0]),
-                Long.parseLong(words[1]),
-                Long.parseLong(words[2]),
-                Boolean.parseBoolean(words[3]));
+        return LINE.parse(line);
     }
 
     /** The cells for files, bytes and newest change. */

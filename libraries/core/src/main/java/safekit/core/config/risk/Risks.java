@@ -13,21 +13,19 @@ import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Text;
 
 /**
- * Words what a node has found by trying a change. These are warnings, because released versions
+ * Describes what a node has found by trying a change. These are warnings, because released versions
  * accept such configurations.
  */
 public record Risks(String file, String node, Language language) {
-    private record Words(Text what, Text why, Text hint) {}
 
     public Finding unknownService(ConfigChange.Service service) {
         return warning(
                 Code.SERVICE_UNKNOWN,
                 service.name(),
                 service.at(),
-                new Words(
-                        phrase("risk.unknown", service.name(), node),
-                        phrase("risk.unknown.why"),
-                        phrase("risk.unknown.hint")));
+                phrase("risk.unknown", service.name(), node),
+                phrase("risk.unknown.why"),
+                phrase("risk.unknown.hint"));
     }
 
     public Finding ownedService(ConfigChange.Service service, String owner) {
@@ -35,10 +33,9 @@ public record Risks(String file, String node, Language language) {
                 Code.SERVICE_OWNED,
                 service.name(),
                 service.at(),
-                new Words(
-                        phrase("risk.owned", service.name(), owner),
-                        phrase("risk.owned.why"),
-                        phrase("risk.owned.hint", owner)));
+                phrase("risk.owned", service.name(), owner),
+                phrase("risk.owned.why"),
+                phrase("risk.owned.hint", owner));
     }
 
     /**
@@ -50,10 +47,9 @@ public record Risks(String file, String node, Language language) {
                 Code.ADDRESS_IN_USE,
                 host,
                 address.source().of("addr"),
-                new Words(
-                        phrase("risk.address", host, owner),
-                        phrase("risk.address.why"),
-                        phrase("risk.address.hint")));
+                phrase("risk.address", host, owner),
+                phrase("risk.address.why"),
+                phrase("risk.address.hint"));
     }
 
     /**
@@ -75,7 +71,9 @@ public record Risks(String file, String node, Language language) {
                 code,
                 checker.resource(),
                 checker.source().at(),
-                new Words(what, why, phrase("risk.checker.hint")));
+                what,
+                why,
+                phrase("risk.checker.hint"));
     }
 
     private static Text cause(Checker checker, String detail) {
@@ -94,14 +92,15 @@ public record Risks(String file, String node, Language language) {
         };
     }
 
-    private Finding warning(Code code, String subject, Position at, Words words) {
+    private Finding warning(
+            Code code, String subject, Position at, Text what, Text why, Text hint) {
         return new Finding(
                 Severity.WARNING,
                 file,
                 at,
-                language.render(words.what()),
-                language.render(words.why()),
-                language.render(words.hint()),
+                language.render(what),
+                language.render(why),
+                language.render(hint),
                 code,
                 subject);
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.service.Mode;
@@ -12,7 +13,7 @@ import safekit.core.diagnostics.status.Condition;
 /**
  * What one node reports for an upgrade: its versions of SafeKit, and its modules.
  *
- * @param silence why the node tells nothing; empty when it does
+ * @param silence why the node has not reported; empty if it has
  * @param running the version that safeadmin has
  * @param installed the version that it gets when it restarts
  */
@@ -50,12 +51,14 @@ public record NodeReport(
             if (!is(ModuleState.SECOND) || !isMoving()) {
                 return -1;
             }
+            return instances(nodes).mapToInt(each -> each.condition().percent()).max().orElse(-1);
+        }
+
+        /** This module on each of these nodes that has it. */
+        Stream<Module> instances(List<NodeReport> nodes) {
             return nodes.stream()
                     .flatMap(node -> node.modules().stream())
-                    .filter(each -> each.name().equals(name))
-                    .mapToInt(each -> each.condition().percent())
-                    .max()
-                    .orElse(-1);
+                    .filter(each -> each.name().equals(name));
         }
 
         /** Whether the module will soon have another state by itself. */

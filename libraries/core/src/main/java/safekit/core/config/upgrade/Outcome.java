@@ -1,5 +1,6 @@
 package safekit.core.config.upgrade;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import safekit.core.base.DisplayState;
@@ -17,22 +18,15 @@ final class Outcome {
 
     static List<NodeReport> of(Step step, List<NodeReport> nodes) {
         return switch (step) {
-            case Step.Swap swap ->
-                    changed(
-                            nodes,
-                            (node, each) ->
-                                    !each.name().equals(swap.module())
-                                            ? each
-                                            : node.equals(swap.from())
-                                                    ? in(each, ModuleState.SECOND)
-                                                    : node.equals(swap.to())
-                                                            ? in(each, ModuleState.PRIM)
-                                                            : each);
+            case Step.Swap swap -> changed(nodes, (node, each) -> swapped(swap, node, each));
             case Step.Restart restart ->
                     nodes.stream()
                             .map(each -> each.node().equals(restart.node()) ? newer(each) : each)
                             .toList();
-            case Step.Settle ignored -> paired(changed(nodes, (_, each) -> settled(each, nodes)));
+            case Step.Settle ignored -> {
+                List<NodeReport> settled = changed(nodes, (_, each) -> settled(each, nodes));
+                yield changed(settled, (_, each) -> paired(each, settled));
+            }
             case Step.End ignored -> nodes;
         };
     }
@@ -40,18 +34,26 @@ final class Outcome {
     private static List<NodeReport> changed(
             List<NodeReport> nodes,
             BiFunction<String, NodeReport.Module, NodeReport.Module> change) {
-        return nodes.stream()
-                .map(
-                        node ->
-                                new NodeReport(
-                                        node.node(),
-                                        node.silence(),
-                                        node.running(),
-                                        node.installed(),
-                                        node.modules().stream()
-                                                .map(each -> change.apply(node.node(), each))
-                                                .toList()))
-                .toList();
+        var reports = new ArrayList<NodeReport>();
+        for (NodeReport node : nodes) {
+            String name = node.node();
+            var modules = node.modules().stream().map(each -> change.apply(name, each)).toList();
+            reports.add(
+                    new NodeReport(
+                            name, node.silence(), node.running(), node.installed(), modules));
+        }
+        return reports;
+    }
+
+    private static NodeReport.Module swapped(
+            Step.Swap swap, String node, NodeReport.Module module) {
+        if (!module.name().equals(swap.module())) {
+            return module;
+        }
+        if (node.equals(swap.from())) {
+            return in(module, ModuleState.SECOND);
+        }
+        return node.equals(swap.to()) ? in(module, ModuleState.PRIM) : module;
     }
 
     private static NodeReport newer(NodeReport node) {
@@ -74,37 +76,24 @@ final class Outcome {
         if (!module.isMoving()) {
             return module;
         }
-        boolean begins = state == ModuleState.WAIT || state == ModuleState.STOP;
-        return in(
-                module,
-                !begins
-                        ? state
-                        : module.mode() != Mode.MIRROR
-                                ? ModuleState.UP
-                                : isServed(module, nodes) ? ModuleState.SECOND : ModuleState.WAIT);
+        if (state != ModuleState.WAIT && state != ModuleState.STOP) {
+            return in(module, state);
+        }
+        if (module.mode() != Mode.MIRROR) {
+            return in(module, ModuleState.UP);
+        }
+        return in(module, isServed(module, nodes) ? ModuleState.SECOND : ModuleState.WAIT);
     }
 
     /** Whether one of these nodes serves the module. */
     static boolean isServed(NodeReport.Module module, List<NodeReport> nodes) {
-        return nodes.stream()
-                .flatMap(node -> node.modules().stream())
-                .anyMatch(each -> each.name().equals(module.name()) && each.serves());
+        return module.instances(nodes).anyMatch(NodeReport.Module::serves);
     }
 
-    /** Turns ALONE into PRIM for each mirror whose other node is up to date (SECOND). */
-    private static List<NodeReport> paired(List<NodeReport> nodes) {
-        return changed(
-                nodes,
-                (_, each) ->
-                        each.is(ModuleState.ALONE)
-                                        && nodes.stream()
-                                                .flatMap(node -> node.modules().stream())
-                                                .anyMatch(
-                                                        other ->
-                                                                other.name().equals(each.name())
-                                                                        && other.is(
-                                                                                ModuleState.SECOND))
-                                ? in(each, ModuleState.PRIM)
-                                : each);
+    /** Turns ALONE into PRIM for a mirror whose other node is up to date (SECOND). */
+    private static NodeReport.Module paired(NodeReport.Module module, List<NodeReport> nodes) {
+        boolean hasSecondary =
+                module.instances(nodes).anyMatch(each -> each.is(ModuleState.SECOND));
+        return module.is(ModuleState.ALONE) && hasSecondary ? in(module, ModuleState.PRIM) : module;
     }
 }

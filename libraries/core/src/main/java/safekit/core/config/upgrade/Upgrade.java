@@ -13,13 +13,13 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.status.Condition;
 
 /**
- * Decides the way of a cluster to the version that is installed on its nodes. Each step follows
- * from what the nodes tell at that moment, so whoever was interrupted can begin again. A node comes
- * when nothing that it serves is interrupted, but by a swap: first those that serve nothing, then
- * those with the fewest primaries.
+ * Plans a rolling upgrade to the version that is installed on the nodes. Each step follows from the
+ * nodes' current reports, so an interrupted upgrade can be run again. A node restarts after its
+ * mirrors have switched over. Nodes whose restart interrupts the fewest modules go first, and among
+ * them those with the fewest primaries.
  */
 public final class Upgrade {
-    private static final int MOST_STEPS = 10_000;
+    private static final int MAX_STEPS = 10_000;
 
     private final List<NodeReport> nodes;
     private final Set<String> agreed;
@@ -48,7 +48,7 @@ public final class Upgrade {
         Set<String> agreed = interrupt ? names(nodes) : Set.of();
         var steps = new ArrayList<Step>();
         List<NodeReport> then = nodes;
-        while (steps.size() < MOST_STEPS) {
+        while (steps.size() < MAX_STEPS) {
             Step step = next(then, agreed);
             steps.add(step);
             if (step instanceof Step.End) {

@@ -22,35 +22,31 @@ record ArpRules(Plan plan, StringBuilder text) {
     void write() {
         begin("arp");
         IpAddress four = plan.own().four();
-        plan.addresses(false)
-                .forEach(
-                        address -> {
-                            if (four != null) {
-                                line(
-                                        "  arp operation request arp saddr ip %s arp saddr ip set %s"
-                                                .formatted(address, four));
-                            }
-                            if (!plan.directed()) {
-                                line(
-                                        "  arp operation reply arp saddr ip %s arp saddr ether set %s"
-                                                .formatted(address, plan.virtualMac()));
-                            }
-                        });
+        for (IpAddress address : plan.addresses(false)) {
+            if (four != null) {
+                line(
+                        "  arp operation request arp saddr ip %s arp saddr ip set %s"
+                                .formatted(address, four));
+            }
+            if (!plan.directed()) {
+                line(
+                        "  arp operation reply arp saddr ip %s arp saddr ether set %s"
+                                .formatted(address, plan.virtualMac()));
+            }
+        }
         end();
         begin("ip6");
         IpAddress six = plan.own().six();
-        plan.addresses(true)
-                .forEach(
-                        address -> {
-                            if (six != null) {
-                                line(
-                                        "  icmpv6 type nd-neighbor-solicit ip6 saddr %s ip6 saddr set %s"
-                                                .formatted(address, six));
-                            }
-                            if (!plan.directed()) {
-                                advertised(address);
-                            }
-                        });
+        for (IpAddress address : plan.addresses(true)) {
+            if (six != null) {
+                line(
+                        "  icmpv6 type nd-neighbor-solicit ip6 saddr %s ip6 saddr set %s"
+                                .formatted(address, six));
+            }
+            if (!plan.directed()) {
+                advertised(address);
+            }
+        }
         end();
     }
 

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.IpAddress;
 import safekit.core.ha.farm.Buckets;
@@ -158,7 +157,7 @@ public final class Maps {
     private void replace(String kind, String name, List<String> elements) {
         text.append("flush %s netdev %s %s%n".formatted(kind, plan.table(), name));
         if (!elements.isEmpty()) {
-            String all = elements.stream().collect(Collectors.joining(", "));
+            String all = String.join(", ", elements);
             text.append("add element netdev %s %s { %s }%n".formatted(plan.table(), name, all));
         }
     }

@@ -1,7 +1,6 @@
 package safekit.core.ha.balance;
 
 import java.util.List;
-import java.util.stream.Stream;
 import safekit.core.config.IpAddress;
 import safekit.core.config.module.address.Group;
 
@@ -57,8 +56,8 @@ public record Plan(
         return own.node();
     }
 
-    Stream<IpAddress> addresses(boolean six) {
-        return addresses.stream().filter(address -> address.isSix() == six);
+    List<IpAddress> addresses(boolean six) {
+        return addresses.stream().filter(address -> address.isSix() == six).toList();
     }
 
     /**

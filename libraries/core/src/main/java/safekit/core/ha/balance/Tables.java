@@ -45,10 +45,7 @@ public final class Tables {
      */
     public static String replacing(Plan plan) {
         var tables = new Tables(plan);
-        for (String family : List.of("netdev", "arp", "ip6")) {
-            tables.line("table %s %s".formatted(family, plan.table()));
-            tables.line("delete table %s %s".formatted(family, plan.table()));
-        }
+        tables.text.append(removing(plan.table()));
         tables.netdev();
         new ArpRules(plan, tables.text).write();
         return tables.text.toString();
@@ -141,14 +138,12 @@ public final class Tables {
      * because packets of all others still go to the old owner.
      */
     private void group(int group) {
-        line(" chain new%d {".formatted(group));
-        line("  meta mark set meta mark map @new%d goto deliver".formatted(group));
-        line("  counter drop");
-        line(" }");
-        line(" chain old%d {".formatted(group));
-        line("  meta mark set meta mark map @old%d goto deliver".formatted(group));
-        line("  counter drop");
-        line(" }");
+        for (String name : List.of("new" + group, "old" + group)) {
+            line(" chain %s {".formatted(name));
+            line("  meta mark set meta mark map @%s goto deliver".formatted(name));
+            line("  counter drop");
+            line(" }");
+        }
         line(" chain begin%d {".formatted(group));
         line("  update @begun4 { %s }".formatted(FOUR));
         line("  update @begun6 { %s }".formatted(SIX));

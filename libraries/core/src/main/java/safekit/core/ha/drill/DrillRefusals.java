@@ -52,29 +52,22 @@ public final class DrillRefusals {
 
     public static Optional<Problem> ofPlan(DrillPlan plan, boolean hasProbeCommand) {
         Drill.Setup setup = plan.setup();
-        String command = "safekit drill -m " + setup.module();
+        Text reason;
+        String option;
         if (!hasProbeCommand && setup.address() == null) {
-            return Optional.of(
-                    because(
-                            setup.module(),
-                            phrase("drill.refused.noaddress"),
-                            command + " --probe COMMAND"));
+            reason = phrase("drill.refused.noaddress");
+            option = "--probe COMMAND";
+        } else if (!hasProbeCommand && setup.port() == null) {
+            reason = phrase("drill.refused.noport");
+            option = "--port PORT";
+        } else if (plan.powersOff() && setup.coordinator().equals(setup.primary())) {
+            reason = phrase("drill.refused.fenced", setup.primary(), setup.secondary());
+            option = "--lose-primary";
+        } else {
+            return Optional.empty();
         }
-        if (!hasProbeCommand && setup.port() == null) {
-            return Optional.of(
-                    because(
-                            setup.module(),
-                            phrase("drill.refused.noport"),
-                            command + " --port PORT"));
-        }
-        if (plan.powersOff() && setup.coordinator().equals(setup.primary())) {
-            return Optional.of(
-                    because(
-                            setup.module(),
-                            phrase("drill.refused.fenced", setup.primary(), setup.secondary()),
-                            command + " --lose-primary"));
-        }
-        return Optional.empty();
+        String command = "safekit drill -m " + setup.module() + " " + option;
+        return Optional.of(because(setup.module(), reason, command));
     }
 
     /** Why the drill must not take down the primary now; empty if no other module needs it. */

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import safekit.core.base.LineFormat;
 
 /**
  * The last {@code safekit maintenance on} or {@code off} of a module. Every node announces the one
@@ -28,8 +29,16 @@ public record Window(
     private static final Pattern DURATION =
             Pattern.compile(
                     "(?:(\\d{1,6})d)?(?:(\\d{1,6})h)?(?:(\\d{1,6})m(?:in)?)?(?:(\\d{1,6})s)?");
-    private static final Pattern LINE =
-            Pattern.compile("(\\d{1,18});(on|off);(\\d{1,12});(\\d{1,12});([^;]*);(.*)");
+    private static final LineFormat<Window> LINE =
+            new LineFormat<>(
+                    Window.class,
+                    "%s;%s;%s;%s;%s;%s",
+                    "\\d{1,18}",
+                    "on|off",
+                    "\\d{1,12}",
+                    "\\d{1,12}",
+                    "[^;]*",
+                    ".*");
 
     /** The text breaks ties, so that all nodes choose the same of two concurrent commands. */
     private static final Comparator<Window> AGE =
@@ -96,30 +105,11 @@ public record Window(
 
     /** One line, for the disk and for the other nodes. */
     public String print() {
-        return serial
-                + ";"
-                + (on ? "on;" : "off;")
-                + since
-                + ";"
-                + until
-                + ";"
-                + author
-                + ";"
-                + reason;
+        return LINE.print(this);
     }
 
     /** Reads the line of {@link #print}; null if it is none. */
     public static @Nullable Window parse(String line) {
-        Matcher fields = LINE.matcher(line.strip());
-        if (!fields.matches()) {
-            return null;
-        }
-        return new Window(
-                Long.parseLong(fields.group(1)),
-                fields.group(2).equals("on"),
-                Long.parseLong(fields.group(3)),
-                Long.parseLong(fields.group(4)),
-                fields.group(5),
-                fields.group(6));
+        return LINE.parse(line.strip());
     }
 }

@@ -49,7 +49,7 @@ public record ImageProblems(String module, String directory) {
     public Problem failed() {
         return of(ProblemCode.IMAGE_FAILED)
                 .with(Impact.NOT_SERVING)
-                .fixedBy(Fix.run("journalctl --no-pager -k -p warning"));
+                .fixedBy("journalctl --no-pager -k -p warning");
     }
 
     /** The image could not write its cache when it was unmounted at this time. */

@@ -1,6 +1,5 @@
 package safekit.core.replication.volume;
 
-import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Impact;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
@@ -19,6 +18,6 @@ public final class ReplicationFailure {
                 .in(module)
                 .with("error", why)
                 .with(Impact.NOT_REPLICATED)
-                .fixedBy(Fix.run("safekit log -m " + module));
+                .fixedBy("safekit log -m " + module);
     }
 }
