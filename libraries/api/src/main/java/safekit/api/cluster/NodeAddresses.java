@@ -20,13 +20,9 @@ public record NodeAddresses(String hostName, @Nullable String node, List<Address
     @Override
     public void print(Printer out) {
         out.line(hostName);
-        addresses.forEach(
-                each ->
-                        out.line(
-                                "%-16s %s/%d"
-                                        .formatted(
-                                                each.interfaceName(),
-                                                each.address(),
-                                                each.prefixLength())));
+        for (var each : addresses) {
+            String address = each.address() + "/" + each.prefixLength();
+            out.line("%-16s %s".formatted(each.interfaceName(), address));
+        }
     }
 }

@@ -40,14 +40,9 @@ public record QuarantineList(List<Entry> quarantines) implements Result {
             if (summary == null) {
                 out.line(each.id() + "  cannot be read: " + each.error());
             } else {
-                out.line(
-                        "%s  %s files, %s bytes%s%s"
-                                .formatted(
-                                        each.id(),
-                                        summary.files(),
-                                        summary.bytes(),
-                                        summary.remarks(),
-                                        each.acknowledged() ? ", acknowledged" : ""));
+                String size = "%s files, %s bytes".formatted(summary.files(), summary.bytes());
+                String remarks = summary.remarks() + (each.acknowledged() ? ", acknowledged" : "");
+                out.line(each.id() + "  " + size + remarks);
             }
         }
     }

@@ -14,14 +14,10 @@ public record LogPage(List<LogMessage> lines, boolean more) implements Result {
     @Override
     public void print(Printer out) {
         for (LogMessage line : lines) {
+            String time = Times.local(line.time());
             out.line(
                     "%6d  %s  %-9s %s  %s"
-                            .formatted(
-                                    line.id(),
-                                    Times.local(line.time()),
-                                    line.origin(),
-                                    line.level(),
-                                    line.text()));
+                            .formatted(line.id(), time, line.origin(), line.level(), line.text()));
         }
     }
 }

@@ -19,13 +19,8 @@ public record ResourceHistory(String resource, List<Value> values, boolean more)
     @Override
     public void print(Printer out) {
         for (Value each : values) {
-            out.line(
-                    "%6d  %s  %-9s %s"
-                            .formatted(
-                                    each.id(),
-                                    Times.local(each.time()),
-                                    each.origin(),
-                                    each.value()));
+            String time = Times.local(each.time());
+            out.line("%6d  %s  %-9s %s".formatted(each.id(), time, each.origin(), each.value()));
         }
     }
 }

@@ -53,16 +53,11 @@ public final class ConfigVocabulary {
         }
         var elements = new ArrayList<Element>();
         rows.forEach(
-                (path, own) ->
-                        elements.add(
-                                new Element(
-                                        path,
-                                        children(path, rows.keySet()),
-                                        own.stream()
-                                                .skip(1)
-                                                .map(ConfigVocabulary::attribute)
-                                                .toList(),
-                                        own.getFirst()[4])));
+                (path, own) -> {
+                    var attributes = own.stream().skip(1).map(ConfigVocabulary::attribute).toList();
+                    var children = children(path, rows.keySet());
+                    elements.add(new Element(path, children, attributes, own.getFirst()[4]));
+                });
         return elements;
     }
 

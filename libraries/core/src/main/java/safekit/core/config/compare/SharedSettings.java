@@ -25,8 +25,8 @@ public final class SharedSettings {
     private static final String ADDRESSES = "virtual addresses";
 
     /**
-     * The name of the setting that says how messages are sealed. Its value never contains the key
-     * itself.
+     * The name of the setting that identifies the key that encrypts messages. Its value never
+     * contains the key itself.
      */
     public static final String KEY = "key";
 
@@ -65,7 +65,7 @@ public final class SharedSettings {
             settings.put("replicated directories", directories(config));
             Arbiter arbiter = heart.arbiter();
             if (arbiter != null) {
-                String timeout = DurationUnit.MILLISECOND.format(arbiter.timeout());
+                String timeout = millis(arbiter.timeout());
                 settings.put(ARBITER, arbiter.name() + " with timeout " + timeout);
             }
             if (heart.fencing() != null) {
@@ -93,13 +93,7 @@ public final class SharedSettings {
     private static String heartbeats(Heart heart) {
         String each =
                 heart.heartbeats().stream()
-                        .map(
-                                beat ->
-                                        beat.ident()
-                                                + " pulse "
-                                                + DurationUnit.MILLISECOND.format(beat.pulse())
-                                                + " timeout "
-                                                + DurationUnit.MILLISECOND.format(beat.timeout()))
+                        .map(beat -> beat.ident() + timing(beat.pulse(), beat.timeout()))
                         .sorted()
                         .collect(Collectors.joining(", "));
         return port(heart.configuredPort()) + each;
@@ -128,14 +122,18 @@ public final class SharedSettings {
         Duration early = fencing.heartbeatTimeout();
         return "%sdelay %s timeout %s: %s"
                 .formatted(
-                        early == null
-                                ? ""
-                                : "heartbeat_timeout "
-                                        + DurationUnit.MILLISECOND.format(early)
-                                        + " ",
+                        early == null ? "" : "heartbeat_timeout " + millis(early) + " ",
                         DurationUnit.SECOND.format(fencing.delay()),
                         DurationUnit.SECOND.format(timeout),
                         String.join(", ", devices.values()));
+    }
+
+    private static String timing(Duration pulse, Duration timeout) {
+        return " pulse " + millis(pulse) + " timeout " + millis(timeout);
+    }
+
+    private static String millis(Duration duration) {
+        return DurationUnit.MILLISECOND.format(duration);
     }
 
     private static String port(int configured) {
@@ -150,10 +148,7 @@ public final class SharedSettings {
     private static String pulses(Farm farm) {
         return port(farm.configuredPort())
                 + "%s, lost after %d and %d"
-                        .formatted(
-                                DurationUnit.MILLISECOND.format(farm.pulse()),
-                                farm.mlostCount(),
-                                farm.slostCount());
+                        .formatted(millis(farm.pulse()), farm.mlostCount(), farm.slostCount());
     }
 
     /** Whether a module with these settings has this virtual IP address. */

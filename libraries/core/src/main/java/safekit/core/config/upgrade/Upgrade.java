@@ -85,13 +85,8 @@ public final class Upgrade {
                 int percent = each.copied(nodes);
                 if (each.isMoving()) {
                     String how = each.starts() ? "starts" : "is " + each.condition().state();
-                    found.add(
-                            "%s %s on %s%s"
-                                    .formatted(
-                                            each.name(),
-                                            how,
-                                            node.node(),
-                                            percent < 0 ? "" : ", " + percent + " % are copied"));
+                    String progress = percent < 0 ? "" : ", " + percent + " % are copied";
+                    found.add("%s %s on %s%s".formatted(each.name(), how, node.node(), progress));
                 } else if (each.is(ModuleState.ALONE)
                         && new Upgrade(nodes, Set.of()).secondary(each).isPresent()) {
                     found.add("%s on %s becomes PRIM".formatted(each.name(), node.node()));

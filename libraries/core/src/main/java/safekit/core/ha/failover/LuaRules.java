@@ -80,15 +80,12 @@ public final class LuaRules {
             problem(stopped.line(), true, stopped.reason(), "");
             return;
         }
-        made.stream()
-                .filter(each -> !each.used)
-                .forEach(
-                        each ->
-                                problem(
-                                        each.line,
-                                        false,
-                                        "this if_then gives no rule",
-                                        "Rules = Rules + { label=if_then(...) }, each label once"));
+        for (UnlabelledRule each : made) {
+            if (!each.used) {
+                String expected = "Rules = Rules + { label=if_then(...) }, each label once";
+                problem(each.line, false, "this if_then gives no rule", expected);
+            }
+        }
     }
 
     private Object ifThen(List<Object> arguments) {

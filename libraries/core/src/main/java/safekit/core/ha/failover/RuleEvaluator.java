@@ -1,7 +1,6 @@
 package safekit.core.ha.failover;
 
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Evaluates the failover rules of a module whenever its resources or its state change, and tells
@@ -14,7 +13,6 @@ public final class RuleEvaluator {
     private FailoverMachine machine;
     private FailoverMachine.State state = FailoverMachine.State.INITIAL;
     private String waiting = "";
-    private List<Assignment> assignments;
     private String awaited = "";
     private boolean forced;
 
@@ -50,7 +48,6 @@ public final class RuleEvaluator {
     public RuleEvaluator(RuleSet rules, Wanted listener) {
         this.rules = rules;
         this.listener = listener;
-        assignments = rules.assignments();
         machine = machine(rules);
     }
 
@@ -64,7 +61,6 @@ public final class RuleEvaluator {
      */
     public void reconfigure(RuleSet others) {
         rules = others;
-        assignments = others.assignments();
         machine = machine(others);
     }
 
@@ -102,7 +98,8 @@ public final class RuleEvaluator {
         // After apply has reported the wait rule; otherwise nothing would hold the start in
         // between.
         reportAwaited(verdict);
-        boolean forces = assignments.stream().anyMatch(each -> each.condition().holds(resources));
+        boolean forces =
+                rules.assignments().stream().anyMatch(each -> each.condition().holds(resources));
         if (forces != forced) {
             forced = forces;
             listener.forceUptodate(forces);
@@ -110,17 +107,11 @@ public final class RuleEvaluator {
     }
 
     private void reportAwaited(Verdict verdict) {
-        String awaits = awaited(verdict);
+        String awaits = verdict instanceof Verdict.Hold hold ? hold.awaitedNames() : "";
         if (!awaits.equals(awaited)) {
             awaited = awaits;
             listener.untested(awaits);
         }
-    }
-
-    private static String awaited(Verdict verdict) {
-        return verdict instanceof Verdict.Hold hold
-                ? hold.awaited().stream().map(Object::toString).collect(Collectors.joining(", "))
-                : "";
     }
 
     /**

@@ -13,7 +13,11 @@ public sealed interface Verdict {
     record Nothing() implements Verdict {}
 
     /** The start stays in WAIT Transient, because resources of this wait rule have no value yet. */
-    record Hold(String label, List<ResourcePattern> awaited) implements Verdict {}
+    record Hold(String label, List<ResourcePattern> awaited) implements Verdict {
+        String awaitedNames() {
+            return String.join(", ", awaited.stream().map(ResourcePattern::toString).toList());
+        }
+    }
 
     /**
      * A rule wants this action now.

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
@@ -134,11 +133,7 @@ public final class WhatIf {
             case Verdict.Hold hold ->
                     line(
                             "The start waits for the first value of %s: the rule %s needs it."
-                                    .formatted(
-                                            hold.awaited().stream()
-                                                    .map(ResourcePattern::toString)
-                                                    .collect(Collectors.joining(", ")),
-                                            hold.label()));
+                                    .formatted(hold.awaitedNames(), hold.label()));
             case Verdict.Act act -> {
                 String when = millis == 0 ? "At once" : "After " + seconds(millis);
                 line("%s: %s.".formatted(when, act.line().text()));
@@ -161,21 +156,19 @@ public final class WhatIf {
         }
         LoopCounter.Counted counted =
                 module.counter().detect(action, module.nowEpochSeconds(), module.limit());
+        int maxloop = module.limit().maxloop();
         String window = module.limit().interval().toHours() + " h";
         switch (counted.outcome()) {
             case STOP_BY_MAXLOOP ->
                     line(
                             ("That would be more than the %d automatic actions that maxloop allows"
                                             + " within %s: the module stops instead, and stays stopped.")
-                                    .formatted(module.limit().maxloop(), window));
+                                    .formatted(maxloop, window));
             case REBOOT -> line("automatic_reboot is on: the server reboots instead.");
             case PROCEED ->
                     line(
                             "It is automatic action %d of the %d that maxloop allows within %s."
-                                    .formatted(
-                                            counted.counter().count(),
-                                            module.limit().maxloop(),
-                                            window));
+                                    .formatted(counted.counter().count(), maxloop, window));
         }
         return counted.outcome() != LoopCounter.Outcome.PROCEED;
     }
@@ -245,16 +238,13 @@ public final class WhatIf {
     }
 
     private boolean names(Rule rule) {
-        return rule.condition().patterns().stream()
-                .anyMatch(
-                        pattern ->
-                                supposed.stream()
-                                        .anyMatch(
-                                                each ->
-                                                        each.remote() == pattern.remote()
-                                                                && resources
-                                                                        .matching(pattern)
-                                                                        .containsKey(each.name())));
+        return rule.condition().patterns().stream().anyMatch(this::isSupposed);
+    }
+
+    private boolean isSupposed(ResourcePattern pattern) {
+        return supposed.stream()
+                .filter(each -> each.remote() == pattern.remote())
+                .anyMatch(each -> resources.matching(pattern).containsKey(each.name()));
     }
 
     private void line(String sentence) {

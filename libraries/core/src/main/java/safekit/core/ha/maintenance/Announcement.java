@@ -69,14 +69,8 @@ public record Announcement(Window window, boolean drained, Run run, Result resul
 
     /** Flags separated by commas, a space, and the window. */
     public String print() {
-        return (drained ? DRAINED + "," : "")
-                + RUN
-                + run
-                + ","
-                + RESULT
-                + result
-                + " "
-                + window.print();
+        String flags = (drained ? DRAINED + "," : "") + RUN + run + "," + RESULT + result;
+        return flags + " " + window.print();
     }
 
     /** Reads the text of {@link #print}. Unknown flags are ignored. */
