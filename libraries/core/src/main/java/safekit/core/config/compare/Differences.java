@@ -32,10 +32,10 @@ public final class Differences {
     }
 
     /** What one node reports about a module. */
-    private record Said(String node, MemberTable.Module module) {}
+    private record Report(String node, MemberTable.Module module) {}
 
     /** The nodes that have the same value, in the order in which they were given. */
-    private record Group(String value, List<Said> nodes) {
+    private record Group(String value, List<Report> nodes) {
         long date() {
             return nodes.stream().mapToLong(each -> each.module().date()).max().orElse(0);
         }
@@ -45,7 +45,7 @@ public final class Differences {
         }
 
         List<String> names() {
-            return nodes.stream().map(Said::node).toList();
+            return nodes.stream().map(Report::node).toList();
         }
     }
 
@@ -61,12 +61,12 @@ public final class Differences {
 
     private static List<Difference> between(
             Collection<MemberTable> nodes, String modules, Predicate<String> wanted) {
-        var all = new TreeMap<String, List<Said>>();
+        var all = new TreeMap<String, List<Report>>();
         for (MemberTable table : nodes) {
             for (MemberTable.Module module : table.modules()) {
                 if (wanted.test(module.name())) {
                     all.computeIfAbsent(module.name(), _ -> new ArrayList<>())
-                            .add(new Said(table.confinfo().node(), module));
+                            .add(new Report(table.confinfo().node(), module));
                 }
             }
         }
@@ -94,21 +94,21 @@ public final class Differences {
         return apart;
     }
 
-    private void compare(String name, List<Said> all) {
-        List<Group> modes = groups(all, said -> said.module().mode().word());
+    private void compare(String name, List<Report> all) {
+        List<Group> modes = groups(all, report -> report.module().mode().word());
         if (modes.size() > 1) {
             Text advice =
                     phrase("align.reinstall", Text.join(", ", wrongNodes(modes)), rightNode(modes));
             add(name, Kind.MODE, modes, phrase("differs.mode", name, values(modes)), advice);
             return;
         }
-        List<Group> ids = groups(all, said -> "" + said.module().id());
+        List<Group> ids = groups(all, report -> "" + report.module().id());
         if (ids.size() > 1) {
             add(name, Kind.ID, ids, phrase("differs.id", name, values(ids)), idAdvice(name, ids));
         }
         int before = found.size();
         settings(name, all);
-        List<Group> signatures = groups(all, said -> said.module().signature());
+        List<Group> signatures = groups(all, report -> report.module().signature());
         if (found.size() == before && signatures.size() > 1) {
             String sides =
                     signatures.stream()
@@ -118,24 +118,25 @@ public final class Differences {
         }
     }
 
-    private void settings(String name, List<Said> all) {
+    private void settings(String name, List<Report> all) {
         var settings = new TreeSet<String>();
-        all.forEach(said -> settings.addAll(said.module().shared().keySet()));
+        all.forEach(report -> settings.addAll(report.module().shared().keySet()));
         for (String setting : settings) {
             // An older version does not report its settings.
-            List<Said> telling =
+            List<Report> reporting =
                     all.stream().filter(each -> !each.module().shared().isEmpty()).toList();
             boolean isCommit = setting.equals(SharedSettings.COMMIT);
             String absent = isCommit ? Rfs.Commit.WRITE.word() : "none";
             List<Group> groups =
-                    groups(telling, each -> each.module().shared().getOrDefault(setting, absent));
+                    groups(reporting, each -> each.module().shared().getOrDefault(setting, absent));
             if (groups.size() < 2) {
                 continue;
             }
             if (setting.equals(SharedSettings.KEY)) {
                 Text sentence = phrase("differs.key", name, values(groups));
                 add(name, Kind.KEY, groups, sentence, keyAdvice(name, groups));
-            } else if (isCommit && groups(telling, each -> each.module().signature()).size() == 1) {
+            } else if (isCommit
+                    && groups(reporting, each -> each.module().signature()).size() == 1) {
                 addIgnoredCommit(name, all, groups);
             } else {
                 Text sentence = phrase("differs.setting", name, setting, values(groups));
@@ -145,7 +146,7 @@ public final class Differences {
     }
 
     /** The files are the same everywhere, but an older version has applied them on some node. */
-    private void addIgnoredCommit(String name, List<Said> all, List<Group> groups) {
+    private void addIgnoredCommit(String name, List<Report> all, List<Group> groups) {
         boolean firstSyncs = groups.getFirst().value().equals(Rfs.Commit.SYNC.word());
         String source = groups.get(firstSyncs ? 0 : 1).names().getFirst();
         String older = String.join(", ", groups.get(firstSyncs ? 1 : 0).names());
@@ -191,10 +192,10 @@ public final class Differences {
     }
 
     /** The nodes grouped by their value; the group with the right value comes first. */
-    private static List<Group> groups(List<Said> all, Function<Said, String> value) {
-        var nodes = new LinkedHashMap<String, List<Said>>();
-        for (Said said : all) {
-            nodes.computeIfAbsent(value.apply(said), _ -> new ArrayList<>()).add(said);
+    private static List<Group> groups(List<Report> all, Function<Report, String> value) {
+        var nodes = new LinkedHashMap<String, List<Report>>();
+        for (Report report : all) {
+            nodes.computeIfAbsent(value.apply(report), _ -> new ArrayList<>()).add(report);
         }
         Comparator<Group> most = Comparator.comparingInt(group -> -group.nodes().size());
         return nodes.entrySet().stream()
@@ -213,7 +214,7 @@ public final class Differences {
      * Adds a difference that is repaired by exporting the module from a node of the first group.
      */
     private void addExport(
-            String name, Kind kind, List<Said> all, List<Group> groups, Text sentence) {
+            String name, Kind kind, List<Report> all, List<Group> groups, Text sentence) {
         String source = rightNode(groups);
         Text advice = phrase("align.export", source);
         String command = exportCommand(name, all);
@@ -221,8 +222,8 @@ public final class Differences {
     }
 
     /** Lists the module's nodes, because "*" is refused for a mirror in a larger cluster. */
-    private static String exportCommand(String name, List<Said> all) {
-        String nodes = all.stream().map(Said::node).sorted().collect(Collectors.joining(","));
+    private static String exportCommand(String name, List<Report> all) {
+        String nodes = all.stream().map(Report::node).sorted().collect(Collectors.joining(","));
         return "safekit -H %s -E %s".formatted(nodes, name);
     }
 }
