@@ -1,7 +1,6 @@
 package safekit.core.config.cluster;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,10 +37,7 @@ public record ClusterChange(
             List<String> addresses = addresses(next, node);
             String former =
                     leaving.stream()
-                            .filter(
-                                    each ->
-                                            !Collections.disjoint(
-                                                    addresses(before, each), addresses))
+                            .filter(each -> meets(addresses(before, each), addresses))
                             .findFirst()
                             .orElse("");
             if (former.isEmpty()) {
@@ -87,6 +83,10 @@ public record ClusterChange(
             }
         }
         return null;
+    }
+
+    private static boolean meets(List<String> some, List<String> others) {
+        return some.stream().anyMatch(others::contains);
     }
 
     private static List<String> addresses(ClusterConfig config, String name) {

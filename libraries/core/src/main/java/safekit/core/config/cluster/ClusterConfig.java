@@ -3,7 +3,9 @@ package safekit.core.config.cluster;
 import static safekit.core.config.DurationUnit.MILLISECOND;
 
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
 import safekit.core.config.xml.Child;
@@ -32,16 +34,19 @@ public record ClusterConfig(
      * the cluster.
      */
     public List<String> nodes() {
-        return lans.stream()
-                .flatMap(lan -> lan.nodes().stream())
-                .map(Node::name)
-                .distinct()
-                .toList();
+        Set<String> names = new LinkedHashSet<>();
+        lans.forEach(lan -> lan.nodes().forEach(node -> names.add(node.name())));
+        return List.copyOf(names);
     }
 
     /** The lan with this name, or null. */
     public @Nullable Lan lan(String name) {
-        return lans.stream().filter(lan -> lan.name().equals(name)).findFirst().orElse(null);
+        for (Lan lan : lans) {
+            if (lan.name().equals(name)) {
+                return lan;
+            }
+        }
+        return null;
     }
 
     /** The names of all lans in the order of the file. */

@@ -1,10 +1,10 @@
 package safekit.core.config.cluster;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Findings;
 import safekit.core.config.HostAddress;
@@ -194,6 +194,8 @@ record ClusterRules(ClusterConfig config, List<String> nodes, Findings findings)
     }
 
     private static Set<String> names(Lan lan) {
-        return lan.nodes().stream().map(Node::name).collect(Collectors.toSet());
+        Set<String> names = new LinkedHashSet<>();
+        lan.nodes().forEach(node -> names.add(node.name()));
+        return names;
     }
 }

@@ -20,7 +20,12 @@ public record Lan(
         Source source) {
     /** The node with this name on this lan, or null. */
     public @Nullable Node node(String node) {
-        return nodes.stream().filter(each -> each.name().equals(node)).findFirst().orElse(null);
+        for (Node candidate : nodes) {
+            if (candidate.name().equals(node)) {
+                return candidate;
+            }
+        }
+        return null;
     }
 
     /** Omits each lan that gives these nodes the same addresses as an earlier one. */

@@ -13,19 +13,21 @@ import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Text;
 
 /**
- * Describes what a node has found by trying a change. These are warnings, because released versions
+ * Words what a node has found by trying a change. These are warnings, because released versions
  * accept such configurations.
  */
 public record Risks(String file, String node, Language language) {
+    private record Words(Text what, Text why, Text hint) {}
 
     public Finding unknownService(ConfigChange.Service service) {
         return warning(
                 Code.SERVICE_UNKNOWN,
                 service.name(),
                 service.at(),
-                phrase("risk.unknown", service.name(), node),
-                phrase("risk.unknown.why"),
-                phrase("risk.unknown.hint"));
+                new Words(
+                        phrase("risk.unknown", service.name(), node),
+                        phrase("risk.unknown.why"),
+                        phrase("risk.unknown.hint")));
     }
 
     public Finding ownedService(ConfigChange.Service service, String owner) {
@@ -33,9 +35,10 @@ public record Risks(String file, String node, Language language) {
                 Code.SERVICE_OWNED,
                 service.name(),
                 service.at(),
-                phrase("risk.owned", service.name(), owner),
-                phrase("risk.owned.why"),
-                phrase("risk.owned.hint", owner));
+                new Words(
+                        phrase("risk.owned", service.name(), owner),
+                        phrase("risk.owned.why"),
+                        phrase("risk.owned.hint", owner)));
     }
 
     /**
@@ -47,9 +50,10 @@ public record Risks(String file, String node, Language language) {
                 Code.ADDRESS_IN_USE,
                 host,
                 address.source().of("addr"),
-                phrase("risk.address", host, owner),
-                phrase("risk.address.why"),
-                phrase("risk.address.hint"));
+                new Words(
+                        phrase("risk.address", host, owner),
+                        phrase("risk.address.why"),
+                        phrase("risk.address.hint")));
     }
 
     /**
@@ -71,9 +75,7 @@ public record Risks(String file, String node, Language language) {
                 code,
                 checker.resource(),
                 checker.source().at(),
-                what,
-                why,
-                phrase("risk.checker.hint"));
+                new Words(what, why, phrase("risk.checker.hint")));
     }
 
     private static Text cause(Checker checker, String detail) {
@@ -92,15 +94,14 @@ public record Risks(String file, String node, Language language) {
         };
     }
 
-    private Finding warning(
-            Code code, String subject, Position at, Text what, Text why, Text hint) {
+    private Finding warning(Code code, String subject, Position at, Words words) {
         return new Finding(
                 Severity.WARNING,
                 file,
                 at,
-                language.render(what),
-                language.render(why),
-                language.render(hint),
+                language.render(words.what()),
+                language.render(words.why()),
+                language.render(words.hint()),
                 code,
                 subject);
     }
