@@ -1,7 +1,7 @@
 package safekit.core.replication;
 
 /**
- * One piece of a file. All pieces of a log have the same size, which the log lists.
+ * One piece of a file. All pieces of a log have the same size, which is in the log's header.
  *
  * @param number counts from 0: the offset in the file divided by the size of an extent
  */

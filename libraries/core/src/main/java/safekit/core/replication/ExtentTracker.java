@@ -169,8 +169,8 @@ public final class ExtentTracker {
     }
 
     /**
-     * Records that these records are in this log on the disk. If the log was dropped meanwhile,
-     * nothing changes.
+     * Marks these records as durable in this log. If the log was dropped meanwhile, nothing
+     * changes.
      */
     public void logged(int log, List<LogRecord> records) {
         Extents extents = logs.get(log);

@@ -28,8 +28,8 @@ public record ChangeTranslator(TreeAccess tree, Sender sender) {
     private static final int WHITEOUT = 4;
 
     /**
-     * The operation for a change. Fails if the change was made only in part; the logged file or
-     * name is then copied by the next resync.
+     * The operation for a change. Fails if the result of the change on the disk is unknown; the
+     * logged file or name is then copied by the next resync.
      */
     Operation of(FileChange changed, ChangeLocks.PendingChange pending) throws IOException {
         if (changed.change().uncertain) {

@@ -86,13 +86,13 @@ public final class DirectoryListing {
             names.add(name);
             if (names.size() > 2 * limit) {
                 names.pollLast();
-                lowerBoundTo(names.last());
+                limitEndTo(names.last());
             }
         }
     }
 
     /** Records that names after this one may be missing. */
-    private void lowerBoundTo(Name at) {
+    private void limitEndTo(Name at) {
         Name end = bound;
         bound = end == null || at.compareTo(end) < 0 ? at : end;
     }
@@ -133,7 +133,7 @@ public final class DirectoryListing {
             filled = true;
             names.addAll(read.names());
             if (read.end() != null) {
-                lowerBoundTo(read.end());
+                limitEndTo(read.end());
             }
             Name end = bound;
             if (end != null) {

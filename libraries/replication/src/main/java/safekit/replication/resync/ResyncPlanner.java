@@ -146,8 +146,8 @@ final class ResyncPlanner {
 
     /**
      * Makes the plan. The caller holds the sender's lock, nothing changes, and the session is open.
-     * Hard-linked files are introduced by all of them, so that the secondary does not forget a file
-     * that still has a name.
+     * Hard-linked files are introduced by all their names, so that the secondary does not forget a
+     * file that still has a name.
      *
      * @param resumed whether an earlier resync was interrupted
      */
@@ -191,8 +191,8 @@ final class ResyncPlanner {
     }
 
     /**
-     * Introduces a hard-linked file. If one of them is not in doubt, it comes first, and then the
-     * file need not be copied.
+     * Introduces a hard-linked file. If one of its names is not in doubt, it comes first, and then
+     * the file need not be copied.
      */
     private void introduce(HardLinks.Names file) throws IOException {
         if (!file.certain().isEmpty()) {

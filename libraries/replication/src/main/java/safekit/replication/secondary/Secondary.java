@@ -89,7 +89,7 @@ public final class Secondary {
      * @param failureMessages says why something failed
      * @param onReceipt {@code async="second"} when the process began
      * @param diskExecutor where the disk is synced
-     * @param report called when a resync is applied, and of each file that it copies
+     * @param report called when a resync is applied, and for each file that it copies
      * @param failure called once when something cannot be applied
      * @param held called when a checkpoint is on the disk; {@link #confirm} answers the primary
      * @param verification what a verification finds

@@ -143,7 +143,7 @@ public final class Link {
 
     /**
      * Whether the queue is full, so that callers who can wait should wait for {@link
-     * User#writable}.
+     * Listener#writable}.
      */
     public boolean full() {
         return outbox.full();
