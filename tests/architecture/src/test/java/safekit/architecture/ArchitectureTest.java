@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules for the packages of all Maven modules. */
 class ArchitectureTest {
-    private static final JavaClasses ALL =
+    static final JavaClasses ALL =
             new ClassFileImporter()
                     .withImportOption(new ImportOption.DoNotIncludeTests())
                     .importPackages("safekit");

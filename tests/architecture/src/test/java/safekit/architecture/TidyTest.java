@@ -50,12 +50,8 @@ class TidyTest {
     /** The files in which a banned call is right, and the reason. */
     private static final Map<String, String> ALLOWED =
             Map.of(
-                    "RunningScript.java", "nothing tells the end of a process group",
                     "Poll.java", "the one place that sleeps",
-                    "Client.java", "it prints a dot per second while it waits",
                     "Application.java", "the benchmark measures a rate over a fixed time",
-                    "StoreTrial.java", "it keeps to a store's rate limit and staggers its writes",
-                    "StatusWatch.java", "status --watch refreshes once per second",
                     "Listener.java", "the web service may use virtual threads (decision 051)",
                     "LiveOutput.java", "the web service may use virtual threads (decision 051)",
                     "Entrance.java", "the web service may use virtual threads (decision 051)",

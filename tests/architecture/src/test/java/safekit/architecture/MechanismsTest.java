@@ -1,0 +1,130 @@
+package safekit.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The product has one mechanism for each of these jobs. Each test lists the classes that may use
+ * what lies beneath it: first the mechanism, then the exceptions with their reasons.
+ */
+class MechanismsTest {
+    /** Test tools, and the web service, which must not depend on the linux library. */
+    private static final String EXEMPT = "safekit\\.(lab|sim|bench|web)\\b.*";
+
+    /** The write path must not allocate, and wakes its threads directly. */
+    private static final String WRITE_PATH = "safekit\\.(replication|linux\\.fuse)\\b.*";
+
+    private static final List<JavaClass> PRODUCT =
+            ArchitectureTest.ALL.stream().filter(type -> !type.getName().matches(EXEMPT)).toList();
+
+    private static final List<JavaClass> OUTSIDE_WRITE_PATH =
+            PRODUCT.stream().filter(type -> !type.getName().matches(WRITE_PATH)).toList();
+
+    @Test
+    void waiting_uses_poll() {
+        assertThat(usersOf("LockSupport.parkNanos|(Thread|TimeUnit).sleep", OUTSIDE_WRITE_PATH))
+                .containsOnly(
+                        "Poll",
+                        // A change of the cluster ends its pause.
+                        "LifeCheck");
+    }
+
+    @Test
+    void threads_and_executors_come_from_threads() {
+        assertThat(usersOf("Thread.(ofPlatform|<init>)|Executors.new.*", PRODUCT))
+                .containsOnly(
+                        "Threads",
+                        // Every safekit command would load more classes.
+                        "Client",
+                        "SocketWarmUp",
+                        // The demo application is not a part of SafeKit.
+                        "notes.Main");
+    }
+
+    @Test
+    void programs_are_run_by_program_or_script_runner() {
+        assertThat(usersOf("ProcessBuilder.<init>|Runtime.exec", PRODUCT))
+                .containsOnly(
+                        "Program",
+                        "ScriptRunner",
+                        // These children outlive the call: modules, services and a reboot.
+                        "Launcher",
+                        "ChildProcess",
+                        "module.Main",
+                        // They exchange messages with the collector while it runs.
+                        "Collector",
+                        "SupportHandlers",
+                        // An interrupt must not kill the check or resize of an image.
+                        "ImageScript",
+                        // Its timeout(1) must survive a cancellation, to end the agent.
+                        "FenceAgent",
+                        // Waiting for a pipe to close would add to the measured outage.
+                        "DrillProbe");
+    }
+
+    @Test
+    void files_are_replaced_by_durable_file() {
+        assertThat(usersOf("StandardCopyOption.ATOMIC_MOVE", OUTSIDE_WRITE_PATH))
+                .containsOnly(
+                        "DurableFile",
+                        // They move directories, or files that are already complete.
+                        "ActiveTree",
+                        "ApplicationMark",
+                        "Delivery",
+                        "Installation",
+                        "Userlogs",
+                        "VirtualHosts",
+                        // They check something between writing and renaming.
+                        "ClusterFileHandlers",
+                        "EditableFiles",
+                        // Frequent writes that deliberately sync less.
+                        "Collector",
+                        "SnmpExport",
+                        // safenotif makes no native calls.
+                        "SpoolFiles");
+    }
+
+    @Test
+    void certificates_are_read_by_tls_trust() {
+        assertThat(usersOf("CertificateFactory.getInstance", PRODUCT)).containsOnly("TlsTrust");
+    }
+
+    @Test
+    void safeadmin_asks_other_nodes_through_its_link_package() {
+        List<JavaClass> others =
+                PRODUCT.stream()
+                        .filter(
+                                type ->
+                                        type.getName()
+                                                .matches("safekit\\.node\\.admin\\.(?!link\\.).*"))
+                        .toList();
+        assertThat(usersOf("NodeClient.ask", others)).isNotEmpty();
+        assertThat(usersOf("LinkConnection\\..*", others)).isEmpty();
+    }
+
+    /** The top-level classes that use a member which matches {@code Class.member}. */
+    private static List<String> usersOf(String members, List<JavaClass> classes) {
+        Pattern pattern = Pattern.compile(members);
+        var users = new TreeSet<String>();
+        for (JavaClass type : classes) {
+            for (JavaAccess<?> access : type.getAccessesFromSelf()) {
+                String member = access.getTargetOwner().getSimpleName() + "." + access.getName();
+                if (pattern.matcher(member).matches()) {
+                    users.add(shortName(type));
+                }
+            }
+        }
+        return List.copyOf(users);
+    }
+
+    /** Each program has a class Main, so that name keeps its package. */
+    private static String shortName(JavaClass type) {
+        return type.getName().replaceFirst("\\$.*", "").replaceFirst(".*\\.(?!Main$)", "");
+    }
+}
