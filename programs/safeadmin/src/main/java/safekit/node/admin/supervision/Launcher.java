@@ -63,6 +63,8 @@ public interface Launcher {
                         "-Xmx256m",
                         "-XX:MaxHeapFreeRatio=40",
                         "-XX:-ShrinkHeapInSteps",
+                        // Saves the classes that Java would generate to read the configuration.
+                        "-Djdk.reflect.useNativeAccessorOnly=true",
                         "-XX:+ExitOnOutOfMemoryError"));
         String chosen = System.getenv().getOrDefault("SAFEKIT_JAVA_OPTIONS", "").strip();
         if (!chosen.isEmpty()) {
