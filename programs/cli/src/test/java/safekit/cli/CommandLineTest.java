@@ -269,6 +269,7 @@ class CommandLineTest {
         return List.of(
                 classes("libraries/core"),
                 classes("libraries/api"),
+                classes("libraries/linux"),
                 classes("programs/cli"),
                 library());
     }
