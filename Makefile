@@ -4,10 +4,9 @@ MVN := mvn -B -q
 JDK25 = $(shell ls -d /usr/lib/jvm/*25* 2>/dev/null | head -n 1)
 # Two parts at once, and three test classes of each: most of them wait for something.
 SIDE_BY_SIDE = JAVA_HOME=$(JDK25) mvn -B -T2 -Dtest.processes=3
-# What `make test` leaves to `make test-all`: tests with the tag "slow", and most rounds of random tests.
+# Only `make test-all` runs all rounds of the random tests. docs/testing.md explains the tags.
 FEWER_ROUNDS := -Dsim.seeds=500 -Dsim.farm.seeds=50 -Dfuzz.rules=5000 -Dfuzz.documents=2000 -Dfsx.operations=4000
-UNIT_QUICK := -DexcludedGroups=lab,slow $(FEWER_ROUNDS)
-LAB_QUICK := -DexcludedGroups=slow
+UNIT_QUICK := -DexcludedGroups=lab,slow,extended $(FEWER_ROUNDS)
 PARTS = $(patsubst %/pom.xml,%,$(wildcard libraries/*/pom.xml programs/*/pom.xml tests/*/pom.xml))
 PART_DIRECTORY = $(filter %/$(PART),$(PARTS))
 PART_TESTS = $(if $(PART_DIRECTORY),$(shell find $(PART_DIRECTORY)/src/test/java -name '*Test.java' \
@@ -32,11 +31,12 @@ checkout = rm -rf target/before && git clone -q . target/before && git -C target
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl tests/lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit part check formatted lint format sim dist packages check-packages test-packages test-rpm test-month test-bucket test-templates test-applications test-vms test-selinux test-images try-packages lab stories screenshot compatibility mixed-versions demo bench soak fuzz endurance days classes clean
+.PHONY: help test test-extended test-all prepare-demo prepare-test prepare-packages unit part check formatted lint format sim dist packages check-packages test-packages test-rpm test-month test-bucket test-templates test-applications test-vms test-selinux test-images try-packages lab stories screenshot compatibility mixed-versions demo bench soak fuzz endurance days classes clean
 
 help:
-	@echo "make test     unit tests, the main acceptance tests and the main stories, then the time of each class"
-	@echo "make test-all also the slow variants and repetitions"
+	@echo "make test     unit tests, a failover of PostgreSQL and the console, then the time of each class"
+	@echo "make test-extended  what CI adds: the longer unit tests, the main acceptance tests and stories"
+	@echo "make test-all both, and the slow variants and repetitions"
 	@echo "make unit     unit and property tests, simulation, file system, network"
 	@echo "make part     the unit tests of one part, or of one package in it: PART=core PACKAGE=mirror"
 	@echo "make check    format, lint and the unit tests of make test: before each commit"
@@ -69,9 +69,12 @@ help:
 	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace, STEPS=3,8 of it; COMMIT=write or sync; WITH=arbiter, bucket or fencing; DIGEST=1 to compare two versions"
 
 test: UNIT_OPTIONS = $(UNIT_QUICK)
-test: LAB_OPTIONS = $(LAB_QUICK)
-test: STORY_OPTIONS = --grep @quick
-test test-all: prepare-test
+test: LAB_OPTIONS = -Dgroups=smoke
+test: STORY_OPTIONS = --grep @smoke
+test-extended: UNIT_OPTIONS = -Dgroups=extended -DexcludedGroups=lab,slow $(FEWER_ROUNDS)
+test-extended: LAB_OPTIONS = -DexcludedGroups=smoke,slow
+test-extended: STORY_OPTIONS = --grep @quick
+test test-extended test-all: prepare-test
 	rm -rf */*/target/surefire-reports
 	$(MAKE) unit lab stories UNIT_OPTIONS='$(UNIT_OPTIONS)' LAB_OPTIONS='$(LAB_OPTIONS)' \
 	    STORY_OPTIONS='$(STORY_OPTIONS)'

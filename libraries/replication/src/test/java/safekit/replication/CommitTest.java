@@ -24,6 +24,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -40,6 +41,7 @@ import safekit.linux.sys.Errno;
  */
 @ParameterizedClass(name = "async={0}")
 @ValueSource(strings = {"second", "none"})
+@Tag("extended")
 class CommitTest {
     private static final int BLOCK = 4096;
     private static final int BLOCKS = 16;

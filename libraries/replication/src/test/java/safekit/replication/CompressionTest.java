@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.replication.settings.StreamStatistics;
 
 @Timeout(180)
+@Tag("extended")
 class CompressionTest {
     /** Returns the bytes on the network for each byte of data. */
     private static double replicate(Integer... compressing) throws IOException {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.ha.mirror.Event;
@@ -28,6 +29,7 @@ import safekit.core.replication.CommitWindow;
  * -Dfsx.seed} repeats a run: what is done, and between which operations which fault comes; at which
  * call within it, the machine decides.
  */
+@Tag("extended")
 class DifferentialTest {
     private static final int WRITERS = 2;
 

@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
@@ -21,6 +22,7 @@ import safekit.core.ha.mirror.Event;
 
 /** Each wait of the replication has an end. */
 @Timeout(600)
+@Tag("extended")
 class EndsTest {
     private static final Host.Options IMPATIENT =
             new Host.Options(true, TimeUnit.SECONDS.toNanos(5), 0);

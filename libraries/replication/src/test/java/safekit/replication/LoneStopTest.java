@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
@@ -21,6 +22,7 @@ import safekit.replication.settings.Report;
 
 /** A lone node remembers single blocks over an orderly stop, and only then. */
 @Timeout(120)
+@Tag("extended")
 class LoneStopTest {
     private static final int BLOCK = 4096;
     private static final int LARGE = 16 << 20;

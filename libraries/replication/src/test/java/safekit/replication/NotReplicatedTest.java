@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ import safekit.replication.selection.Selection;
 import safekit.replication.tree.TreeAccess;
 
 /** What is not replicated never travels, and stays where it is. */
+@Tag("extended")
 class NotReplicatedTest {
     /** A leading slash means a path, another text an expression as in the file. */
     static Exclusions rules(String... texts) throws IOException {

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import safekit.replication.tree.TreeAccess;
 
 /** What the loser of a split brain had changed is kept, byte for byte, before it is overwritten. */
 @Timeout(180)
+@Tag("extended")
 class QuarantineTest {
     private static final long OWN = 0x10;
     private static final int LARGE = 80 << 20;

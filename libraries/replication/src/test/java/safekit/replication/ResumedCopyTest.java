@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import safekit.core.ha.generation.GenerationComparison;
 
 /** What an interrupted copy has brought over is not sent again: at most its hashes are. */
 @Timeout(180)
+@Tag("extended")
 class ResumedCopyTest {
     private static final int BLOCK = 4096;
     private static final int SIZE = 16 << 20;

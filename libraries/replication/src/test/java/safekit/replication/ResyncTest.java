@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ import safekit.linux.fuse.Reply;
 
 /** A resync while applications write, interrupted and begun again: equal trees at the end. */
 @Timeout(180)
+@Tag("extended")
 class ResyncTest {
     /** When content or attributes were changed last. */
     private static Object changed(Path file) throws IOException {

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
@@ -34,6 +35,7 @@ import safekit.replication.selection.Selection;
 
 /** When the application is answered, and what comes from strangers. */
 @Timeout(600)
+@Tag("extended")
 class RulesTest {
     private static final Host.Options IMPATIENT =
             new Host.Options(true, TimeUnit.SECONDS.toNanos(5), 0);

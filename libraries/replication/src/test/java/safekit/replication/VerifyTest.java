@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
@@ -21,6 +22,7 @@ import safekit.replication.settings.Verification;
 
 /** A verification finds what differs, nothing else, and changes nothing. */
 @Timeout(120)
+@Tag("extended")
 class VerifyTest {
     private static Pair pair() throws IOException {
         var pair = new Pair(Host.Options.RECEIPT);

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.commons.cli.Options;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.protocol.local.BadLocalMessage;
@@ -24,6 +25,7 @@ import safekit.core.protocol.local.LocalCodec;
 import safekit.core.protocol.local.LocalMessage.Exit;
 import safekit.core.protocol.local.LocalMessage.Output;
 
+@Tag("extended")
 class CommandLineTest {
     @TempDir Path directory;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.Phase;
@@ -14,6 +15,7 @@ import safekit.sim.disk.DataRule;
  * With {@code commit="sync"}, a write is answered that never reaches the secondary, and then the
  * primary loses power. That loss is allowed, unless an fsync or a drain has returned in between.
  */
+@Tag("extended")
 class CommitScenarioTest {
     private static final int TIMINGS = 40;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.core.ha.generation.SafetyRule;
 import safekit.core.ha.mirror.Command;
@@ -15,6 +16,7 @@ import safekit.sim.disk.Layout;
  * One node has another key or cluster configuration for a while, so each refuses what the other
  * says.
  */
+@Tag("extended")
 class OtherKeyScenarioTest {
     private static final int TIMINGS = 60;
     private static final List<SafetyRule> NO_SILENCE = List.of(SafetyRule.REFUSED_IS_NO_SILENCE);

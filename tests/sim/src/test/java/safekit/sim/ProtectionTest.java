@@ -20,6 +20,7 @@ import safekit.sim.options.SimulationOptions;
 import safekit.sim.report.Excuse;
 
 /** A pair with an arbiter or fencing never diverges, and each rule of the lock is needed for it. */
+@Tag("extended")
 class ProtectionTest {
     private static final int SEEDS = Integer.getInteger("sim.seeds", 2000) / 4;
 

@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** An application sees the same in a mounted directory as in a plain one. */
+@Tag("extended")
 class PosixTest {
     private static final int OPERATIONS = Integer.getInteger("fsx.operations", 20_000);
 

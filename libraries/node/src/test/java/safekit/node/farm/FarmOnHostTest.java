@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a farm does to a host, and what other programs do to the farm there. */
 @Timeout(120)
+@Tag("extended")
 class FarmOnHostTest {
     private final RealFarm farm;
 

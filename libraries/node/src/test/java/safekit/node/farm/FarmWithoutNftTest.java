@@ -8,12 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node lives and speaks with the others, but its kernel accepts no rules. */
 @Timeout(120)
+@Tag("extended")
 class FarmWithoutNftTest {
     private final RealFarm farm;
 

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ten thousand pairs of a client address and a port are each answered by exactly one node. */
 @Timeout(120)
+@Tag("extended")
 class ManyClientsTest {
     private static final int PAIRS = 10_000;
     private static final int AT_ONCE = 100;

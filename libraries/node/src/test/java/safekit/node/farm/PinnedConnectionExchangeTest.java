@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.core.config.IpAddress;
 import safekit.core.ha.balance.PinnedConnection;
@@ -15,6 +16,7 @@ import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.wire.PinnedConnectionCodec.Said;
 
 /** Three nodes exchange connections on a network that loses a fifth of the messages. */
+@Tag("extended")
 class PinnedConnectionExchangeTest {
     private static final int MANY = 10_000;
     private static final int PATIENCE = 20;

@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.sql.DriverManager;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import safekit.node.disk.ProcessLock;
 import safekit.node.local.LocalServer;
 
 /** Uses the files of SAFEVAR on real file systems that have no free byte. */
+@Tag("extended")
 final class FullFileSystemTest {
     @TempDir Path place;
 

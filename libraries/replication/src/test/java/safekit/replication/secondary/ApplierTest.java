@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.protocol.bytes.Bytes;
@@ -25,6 +26,7 @@ import safekit.replication.tree.HandleTree;
 import safekit.replication.tree.TreeAccess;
 
 /** Single operations on a real directory. */
+@Tag("extended")
 class ApplierTest {
     @TempDir Path directory;
 

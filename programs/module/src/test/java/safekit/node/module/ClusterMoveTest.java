@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.ha.mirror.Command;
@@ -14,6 +15,7 @@ import safekit.node.module.replication.Replication;
 import safekit.node.setup.ActiveCluster;
 
 /** A pair runs while its cluster gets a key and other addresses. */
+@Tag("extended")
 final class ClusterMoveTest {
     private static final String IN_USE = "The new cluster configuration is in use";
 

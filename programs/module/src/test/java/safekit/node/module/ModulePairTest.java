@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.ha.failover.ResourceLimit;
@@ -24,6 +25,7 @@ import safekit.node.fixture.TestHome;
 import safekit.node.module.replication.Replication;
 
 /** Runs two modules with real heartbeats, scripts and files. Only the replication is a stub. */
+@Tag("extended")
 final class ModulePairTest {
     @TempDir Path directory;
 

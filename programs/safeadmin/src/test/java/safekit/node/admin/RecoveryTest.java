@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.node.home.ModuleHome;
 
 /** From which faults a node recovers by itself. */
+@Tag("extended")
 class RecoveryTest {
     @TempDir Path directory;
     private TestNode node;

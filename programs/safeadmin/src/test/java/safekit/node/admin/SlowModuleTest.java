@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Module processes that start slowly, cannot start, or stop answering. */
+@Tag("extended")
 class SlowModuleTest {
     @TempDir Path directory;
     private TestNode node;

@@ -27,6 +27,7 @@ import safekit.lab.product.Servers;
  * replaced.
  */
 @Tag("lab")
+@Tag("smoke")
 class FirstStepsTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

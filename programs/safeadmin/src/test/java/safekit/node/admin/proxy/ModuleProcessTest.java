@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.protocol.local.LocalCodec;
@@ -33,6 +34,7 @@ import safekit.node.store.ModuleLog;
 /**
  * Starts a real module process with a virtual address on the loopback interface, as safeadmin does.
  */
+@Tag("extended")
 final class ModuleProcessTest {
     private static final String ADDRESS = "127.84.30.100";
     private static final String VIP =
