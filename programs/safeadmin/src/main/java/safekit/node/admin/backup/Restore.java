@@ -20,6 +20,7 @@ import safekit.api.backup.RestorePlan;
 import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.MonitoringOperations;
+import safekit.api.catalog.ReplicationOperations;
 import safekit.api.monitoring.ClusterStatus;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
@@ -242,6 +243,7 @@ final class Restore {
                 marks.oweStart(module);
                 onReachableNodes(ControlOperations.MODULE_STOP, ModuleState.STOP, call);
             }
+            handlers.runGuards(ReplicationOperations.RFS_OPEN, call); // This ends a drill.
             new ResyncHandlers(mirrors.context()).invalidateLogs(mirrors.home(module));
             files(call).protect();
             if (earlier == null) {

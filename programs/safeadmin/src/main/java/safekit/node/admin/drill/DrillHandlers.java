@@ -7,7 +7,6 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.Role;
-import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.Catalog;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.DrillOperations;
@@ -68,15 +67,6 @@ public final class DrillHandlers {
         handlers.add(DrillOperations.REPORT, this::report);
         handlers.add(DrillOperations.NODE, this::answer);
         handlers.guard(ControlOperations.START, this::requireControl);
-        handlers.guard(
-                BackupOperations.RESTORE,
-                call -> {
-                    if (call.has(BackupOperations.YES)
-                            && !call.has(BackupOperations.TARGET)
-                            && !call.has(Common.DRY_RUN)) {
-                        overrule(call);
-                    }
-                });
         for (String name : OVERRULING) {
             handlers.guard(Objects.requireNonNull(Catalog.find(name), name), this::overrule);
         }

@@ -125,10 +125,15 @@ public final class Handlers {
             throw unavailable(name);
         }
         call.arguments().validate();
-        for (Handler.Action check : guards.getOrDefault(name, List.of())) {
+        runGuards(call.operation(), call);
+        return entry.run(call, items);
+    }
+
+    /** Runs the guards of an operation, also for another call that has the same effect. */
+    public void runGuards(Operation<?> operation, Call call) throws IOException, CommandFailed {
+        for (Handler.Action check : guards.getOrDefault(operation.name(), List.of())) {
             check.run(call);
         }
-        return entry.run(call, items);
     }
 
     static CommandFailed unavailable(String name) {
