@@ -92,7 +92,8 @@ unit:
 part:
 	@test -n "$(PART_DIRECTORY)" || { echo "usage: make part PART=NAME [PACKAGE=NAME], with one of: $(notdir $(PARTS))" >&2; exit 2; }
 	@test -n "$(PART_TESTS)" || { echo "$(PART) has no tests in a package $(PACKAGE)" >&2; exit 2; }
-	@$(SIDE_BY_SIDE) -q -pl $(PART_DIRECTORY) -am test $(UNIT_QUICK) -Dsurefire.failIfNoSpecifiedTests=false -Dtest=$(PART_TESTS)
+	@$(SIDE_BY_SIDE) -q -pl $(PART_DIRECTORY) -am test -DexcludedGroups=lab,slow $(FEWER_ROUNDS) \
+	    -Dsurefire.failIfNoSpecifiedTests=false -Dtest=$(PART_TESTS)
 	@echo "The tests have passed."
 
 # Formatting is checked by a formatter that runs inside Maven, so Maven itself runs on JDK 25 here.

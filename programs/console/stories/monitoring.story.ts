@@ -12,7 +12,8 @@ import { choose, confirm, shows, tile, verdictIs } from './support/monitoring';
 const lab = openLab('mirror');
 const { node1, node2 } = lab;
 
-test('a switchover through the dialog', { tag: '@smoke' }, async ({ page }) => {
+// The next story starts from this one's result.
+test('a switchover through the dialog', { tag: ['@smoke', '@quick'] }, async ({ page }) => {
   await openConsole(page, node1);
   await verdictIs(page, 'All is well.');
   await expect(page.getByText('node1 runs the application, and node2 can take over')).toBeVisible();

@@ -28,7 +28,7 @@ final class OpenDirectories {
     private final int capacity;
     private final Map<InodeId, Directory> cache = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** Keeps at most {@code most} directories open. */
+    /** Keeps at most {@code capacity} directories open. */
     OpenDirectories(int capacity) {
         this.capacity = capacity;
     }
