@@ -1,11 +1,13 @@
 # shellcheck shell=bash
 # The back end of hosts.sh with two containers, node1 and node2. Source it from the top of the repository.
+# Before make_hosts, set host_count for more hosts, and more_packages (separated by commas) for more software.
 # A power loss kills their processes, but keeps the page cache.
 # Needs root and 2 GB below target/hosts. The hosts' root file system is kept there for the next time,
 # or in TRIAL_ROOT, on the same file system. TRIAL_NSPAWN_OPTIONS are further options for systemd-nspawn.
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/hosts.sh"
 deadline=60
+host_count=${host_count:-2}
 net=safekit-try-$$
 work=$PWD/target/hosts/$$ # The files of this trial.
 image=${TRIAL_ROOT:-$PWD/target/hosts/root}
@@ -13,6 +15,7 @@ declare -A machine=() # The nspawn process of each host.
 background=           # A process of the trial that must not outlive it.
 server=               # Another one, which serves the hosts.
 
+all_hosts() { seq -f node%g "$host_count"; }
 clean() {
     local code=$? host
     if [ -n "$background" ]; then kill "$background" 2>/dev/null || true; fi
@@ -28,7 +31,7 @@ clean() {
         cut_power "$host" 2>/dev/null || true
         wait "${machine[$host]}" || true
     done
-    for host in node1 node2; do remove_control_groups $host || true; done
+    for host in $(all_hosts); do remove_control_groups "$host" || true; done
     ip netns del "$net"
     rm -rf --one-file-system "$work"
 }
@@ -80,10 +83,10 @@ on() { # host, command
 # The applications are installed and enabled. The packages stay in apt's cache, for reinstalling.
 root_file_system() {
     local more=systemd,systemd-sysv,dbus,iproute2,nftables,procps,attr,curl
-    more+=,postgresql,mariadb-server,redis-server,apache2,nginx,rpm
-    if grep -qsx "$more" "$image/complete"; then return; fi
+    more+=,postgresql,mariadb-server,redis-server,apache2,nginx,rpm${more_packages:+,$more_packages}
+    if grep -qsx "$more\(,.*\)\?" "$image/complete"; then return; fi
     rm -rf "$image"
-    logged debootstrap.log debootstrap --variant=minbase --include=$more bookworm "$image"
+    logged debootstrap.log debootstrap --variant=minbase --include="$more" bookworm "$image"
     : >"$image/etc/machine-id"
     echo "$more" >"$image/complete"
 }
@@ -94,15 +97,15 @@ copy_image() { # directory
     cp -al "$image/usr" "$1/usr"
     find "$image/var/cache/apt/archives" -name '*.deb' -exec ln -t "$1/var/cache/apt/archives" {} +
 }
-# Makes the network and the files of both hosts, below $work/node1 and $work/node2. Of the applications
+# Makes the network and the files of the hosts, below $work/node1 and so on. Of the applications
 # only the named services start at boot. The packages go to /root/old.deb and /root/new.deb.
-make_hosts() { # services, older package, newer package
+make_hosts() { # services, optional older package, optional newer package
     local number root service
     mkdir -p "$work"
     make_network
     trap clean EXIT
     root_file_system
-    for number in 1 2; do
+    for number in $(seq "$host_count"); do
         root=$work/node$number
         copy_image "$root"
         echo "node$number" >"$root/etc/hostname"
@@ -124,6 +127,7 @@ END
         done
         echo "host all all 10.1.0.0/24 trust" >>"$root/etc/postgresql/15/main/pg_hba.conf"
         echo "listen_addresses = '*'" >>"$root/etc/postgresql/15/main/postgresql.conf"
+        [ -n "${2:-}" ] || continue
         cp "$2" "$root/root/old.deb"
         cp "${3:-$2}" "$root/root/new.deb"
     done
@@ -145,11 +149,11 @@ exchange_fields() { # file, number of the field, value, value
         '{ if ($f == a) $f = b; else if ($f == b) $f = a; print }' "$1" >"$work/accounts"
     cat "$work/accounts" >"$1"
 }
-# Boots both hosts and installs /root/old.deb.
+# Boots the hosts and installs /root/old.deb.
 start_hosts() {
     local each
-    for each in node1 node2; do
-        boot $each
-        install_safekit $each "$work/$each/root/old.deb"
+    for each in $(all_hosts); do
+        boot "$each"
+        install_safekit "$each" "$work/$each/root/old.deb"
     done
 }
