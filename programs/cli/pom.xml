@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.github.safekit-linux</groupId>
     <artifactId>safekit</artifactId>
-    <version>1.0.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>safekit-cli</artifactId>

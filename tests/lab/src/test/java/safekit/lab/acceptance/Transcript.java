@@ -38,6 +38,7 @@ final class Transcript {
     private static final List<Map.Entry<String, String>> VARIABLE_PARTS =
             List.of(
                     Map.entry("(?m)^usage: safekit .*", "usage: <synopsis>"),
+                    Map.entry("\\b\\d+\\.\\d+\\.\\d+~dev\\b", "<version>"),
                     Map.entry("\\d{8}T\\d{6}Z-\\p{XDigit}{16}", "<quarantine>"),
                     Map.entry(
                             "\\d{4}[-_]\\d\\d[-_]\\d\\d[ _T]\\d\\d([-:_]?\\d\\d){1,2}(\\.\\d+)?Z?",
