@@ -26,6 +26,7 @@ POWER_OFFS = -Dpostgres.rounds=$(ROUNDS) -Dsqlite.rounds=$(ROUNDS) -Dmariadb.rou
     $(if $(SEED),-Dpower.seed=$(SEED))
 FIRST_RELEASE := 8d86165
 WITHOUT_ARBITERS := b074fb14
+WITHOUT_REPOSITORY := b41a3a7c
 # Puts the sources of an earlier commit into target/before.
 checkout = rm -rf target/before && git clone -q . target/before && git -C target/before checkout -q $(1)
 # Java compiles for speed here, as it does in use.
@@ -46,6 +47,9 @@ help:
 	@echo "make format   formats the sources"
 	@echo "make dist     builds target/safekit, a relocatable installation"
 	@echo "make packages builds a .deb and an .rpm in target/packages"
+	@echo "make release  builds target/release, with signed repositories and the site: KEY=file, PREVIOUS=url"
+	@echo "make test-repository  make release, then apt and dnf on hosts with systemd: RELEASE=directory skips the build; upgrades from BEFORE=commit"
+	@echo "make lint-workflows  checks the GitHub workflows with actionlint"
 	@echo "make check-packages  compares them, lintian, systemd-analyze, starts safeadmin from the .rpm"
 	@echo "make test-selinux  a failover on two guests with SELinux enforcing: RELEASES and DEB as for test-vms"
 	@echo "make test-images  an image through power-offs and other faults on two guests: options as for test-vms"
@@ -124,6 +128,28 @@ dist:
 
 packages: prepare-packages
 	packaging/packages
+
+.PHONY: release test-repository lint-workflows
+# The key may come from the standard input, which apt must not read.
+release:
+	packaging/prepare repositories </dev/null
+	packaging/release "$$KEY" "$$PREVIOUS"
+
+test-repository: OLD_PACKAGES = target/packages-of/$(shell git rev-parse --short=8 $(or $(BEFORE),$(WITHOUT_REPOSITORY)))
+test-repository:
+	for purpose in repositories try-packages; do packaging/prepare $$purpose || exit; done
+	$(MAKE) $(OLD_PACKAGES)
+	$(if $(RELEASE),,rm -rf target/trial-release && tests/release/run target/trial-release)
+	tests/systemd/repository "$(or $(RELEASE),target/trial-release)" $(OLD_PACKAGES)/*.deb
+
+target/packages-of/%:
+	$(call checkout,$*)
+	target/before/packaging/packages
+	mkdir -p $(@D) && mv target/before/target/packages $@
+
+lint-workflows:
+	packaging/prepare workflows
+	target/actionlint/bin/actionlint
 
 check-packages: packages
 	packaging/prepare check-packages
