@@ -43,7 +43,7 @@ help:
 	@echo "make unit     unit and property tests, simulation, file system, network"
 	@echo "make part     the unit tests of one part, or of one package in it: PART=core PACKAGE=mirror"
 	@echo "make check    format, lint and the unit tests of make test: before each commit"
-	@echo "make lint     compiles sources and tests with Error Prone and NullAway; ESLint and tsc for the console"
+	@echo "make lint     compiles sources and tests with Error Prone and NullAway; ESLint and tsc for the console; ShellCheck"
 	@echo "make format   formats the sources"
 	@echo "make dist     builds target/safekit, a relocatable installation"
 	@echo "make packages builds a .deb and an .rpm in target/packages"
@@ -114,6 +114,8 @@ lint:
 	$(SIDE_BY_SIDE) -Plint test-compile
 	$(NPM_RUN) typecheck
 	$(NPM_RUN) lint
+	shellcheck -x --severity=warning $$(grep -lE -d skip '^#(!/bin/(ba)?sh| shellcheck shell)' \
+	    packaging/* packaging/package/* tests/harness/* tests/release/* tests/systemd/*) .ci/run
 
 check: formatted lint
 	$(NPM_RUN) test

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154,SC2034 # the variables belong to containers.sh
 # Sourced after containers.sh: safenotif.service mails to a receiver on the client machine.
 
 set_up_notifications() {

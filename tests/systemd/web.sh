@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # containers.sh sets the variables
 # Sourced after containers.sh: the web service, and the health probe of the module app.
 web_password='trial password'
 prober= # The process that polls the probe.
