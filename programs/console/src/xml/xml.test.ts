@@ -57,6 +57,16 @@ describe('reading', () => {
 });
 
 describe('editing', () => {
+  test.each([
+    '<?xml-model href="/opt/safekit/schema/userconfig.xsd"?>\n<safe>',
+    '<safe xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:noNamespaceSchemaLocation="a">',
+  ])('keeps the schema reference %j', (start) => {
+    const text = `<!DOCTYPE safe>\n${start}<service boot="on"/></safe>`;
+    expect(readXml(text).errorAt).toBeUndefined();
+    const changed = setAttribute(text, first(text, 'safe', 'service'), 'boot', 'off');
+    expect(changed).toBe(text.replace('"on"', '"off"'));
+  });
+
   test.each([`"`, `'`])('escapes a value between %s', (quote) => {
     const text = `<a v=${quote}1${quote}/>`;
     const value = `<"it's"> &amp; $& \t\r\né😀`;

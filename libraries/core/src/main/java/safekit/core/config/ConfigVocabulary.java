@@ -45,7 +45,7 @@ public final class ConfigVocabulary {
         return elements(VocabularyTables.CLUSTER);
     }
 
-    private static List<Element> elements(String table) {
+    static List<Element> elements(String table) {
         var rows = new LinkedHashMap<String, List<String[]>>();
         for (String line : table.lines().toList()) {
             String[] cells = line.split("\\|", 5);

@@ -40,6 +40,7 @@ public final class ClusterReader {
             findings.error(extra.at(), "<%s> comes after </cluster>".formatted(extra.name()));
         }
         ElementReader cluster = new ElementReader(root, findings);
+        cluster.allowSchemaReference();
         ElementReader lans = cluster.section("lans");
         ClusterConfig config = lans.as(ClusterConfig.class).child("lan", ClusterReader::lan).read();
         cluster.finish();

@@ -100,6 +100,7 @@ public final class ModuleReader {
 
     private @Nullable ModuleConfig module(XmlElement safe) {
         ElementReader reader = new ElementReader(safe, findings);
+        reader.allowSchemaReference();
         List<XmlElement> definitions = reader.children("macro");
         XmlElement service = reader.child("service");
         reader.finish();

@@ -23,8 +23,9 @@
  * {@code *Reader} adds the checks that a declaration cannot express.
  *
  * <p>After changing an element or a default, run the tests with {@code -Drewrite=true}: {@code
- * ManualTest} then rewrites the tables in docs/manual, and other tests the stored {@code
- * *.safeconf} and {@code *.findings} files. The defaults in {@code ModuleReaderTest} must be
- * changed by hand. A configured module keeps an old default until its next {@code safekit config}.
+ * ManualTest} then rewrites the tables in docs/manual and the XML Schemas, and other tests the
+ * stored {@code *.safeconf} and {@code *.findings} files. The defaults in {@code ModuleReaderTest}
+ * must be changed by hand. A configured module keeps an old default until its next {@code safekit
+ * config}.
  */
 package safekit.core.config.module;

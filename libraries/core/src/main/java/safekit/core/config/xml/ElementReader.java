@@ -178,6 +178,12 @@ public final class ElementReader {
         }
     }
 
+    /** Accepts the attributes with which a root element names its XML Schema for editors. */
+    public void allowSchemaReference() {
+        knownAttributes.add("xmlns:xsi");
+        knownAttributes.add("xsi:noNamespaceSchemaLocation");
+    }
+
     /** Adds a notice if the element has this attribute. */
     public void withoutEffect(String attribute, String why) {
         if (has(attribute)) {

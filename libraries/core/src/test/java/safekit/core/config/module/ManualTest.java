@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import safekit.core.config.DurationUnit;
 import safekit.core.config.Finding;
 import safekit.core.config.Fixtures;
+import safekit.core.config.SchemaWriter;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.ClusterReader;
 import safekit.core.config.module.Vocabulary.Element;
@@ -31,7 +32,7 @@ import safekit.core.config.xml.XmlElement;
 /**
  * The tables of cluster.xml and userconfig.xml in the manual have exactly the elements and
  * attributes that the readers know, with their values and defaults. {@code -Drewrite=true} writes
- * the tables anew.
+ * the tables anew, and with them the console's vocabulary and the XML Schemas.
  */
 class ManualTest {
     private static final Path MANUAL =
@@ -45,7 +46,7 @@ class ManualTest {
             """;
 
     /** Each element once, with the attributes that it must have. */
-    private static final String MODULE =
+    static final String MODULE =
             """
             <safe>
             <macro name="M" value="1"/>
@@ -104,7 +105,7 @@ class ManualTest {
                                 new ManualTable.Column(
                                         "default", (e, name) -> byDefault(e, name, printed)),
                                 new ManualTable.Column("live", ManualTest::live)));
-        compare("userconfig.xml", table);
+        compare("userconfig.xml", elements, table);
     }
 
     @Test
@@ -127,19 +128,25 @@ class ManualTest {
                         e.required().contains(name) ? "required" : defaults.getOrDefault(name, "");
         compare(
                 "cluster.xml",
+                elements,
                 new ManualTable(
                         elements,
                         _ -> "cluster",
                         List.of(new ManualTable.Column("default", cell))));
     }
 
-    private static void compare(String file, ManualTable table) {
+    private static void compare(String file, List<Element> elements, ManualTable table) {
         Path page = MANUAL.resolve(file.replace(".xml", ".md"));
         String corrected = table.corrected(Fixtures.text(page));
         Fixtures.golden(page, corrected);
         assertThat(ManualTable.withoutMeaning(corrected)).as("rows that say nothing").isEmpty();
-        compareVocabulary(
-                file.replace(".xml", "").toUpperCase(Locale.ROOT), table.vocabulary(corrected));
+        List<String> rows = table.vocabulary(corrected);
+        compareVocabulary(file.replace(".xml", "").toUpperCase(Locale.ROOT), rows);
+        var ignored = new HashMap<String, List<String>>();
+        elements.forEach(each -> ignored.put(String.join("/", each.path()), each.ignored()));
+        Fixtures.golden(
+                MANUAL.resolve("../../packaging/tree/schema/" + file.replace(".xml", ".xsd")),
+                new SchemaWriter(rows, ignored).text());
     }
 
     /** Both tests of this class may rewrite the file. */

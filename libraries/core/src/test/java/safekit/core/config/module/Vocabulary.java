@@ -46,7 +46,13 @@ final class Vocabulary {
                             + "(?: of <.*>| \\(expected time unit: '(\\w+)'\\))");
 
     /** An element, identified by the names that lead to it. */
-    record Element(List<String> path, Map<String, String> attributes, Set<String> required) {}
+    record Element(List<String> path, Map<String, String> attributes, Set<String> required) {
+        List<String> ignored() {
+            return attributes.keySet().stream()
+                    .filter(name -> IGNORED.equals(attributes.get(name)))
+                    .toList();
+        }
+    }
 
     static final String IGNORED = "ignored";
 
@@ -243,7 +249,7 @@ final class Vocabulary {
         return element.withChildren(children);
     }
 
-    private static List<XmlAttribute> with(List<XmlAttribute> given, String name, String value) {
+    static List<XmlAttribute> with(List<XmlAttribute> given, String name, String value) {
         List<XmlAttribute> attributes = new ArrayList<>(given);
         attributes.removeIf(each -> each.name().equals(name));
         attributes.add(attribute(name, value));
