@@ -5415,6 +5415,99 @@ paths:
                 type: string
         default:
           $ref: '#/components/responses/Problem'
+  /modules/{module}/set-macro:
+    post:
+      operationId: postModuleSetMacro
+      tags:
+      - modules
+      summary: Change macros of a module, such as the answers given to init
+      description: It edits userconfig.xml, then proceeds like module apply. If a value changes, it restarts the application.
+      x-role: Admin
+      x-operation: module set-macro
+      x-command: safekit module set-macro -m AM --set NAME=VALUE...
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                set:
+                  type: array
+                  items:
+                    type: string
+                  description: A macro of userconfig.xml and its new value; can be repeated
+                  examples:
+                  - - example
+                force:
+                  type: boolean
+                  description: Only warn of a change that is likely to cause an outage
+                seconds:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  default: 300
+                  description: Roll back if the application does not work after this time
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Carry out the plan without being asked
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              required:
+              - set
+              additionalProperties: false
+            example:
+              set:
+              - example
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/ChangePlan'
+                - $ref: '#/components/schemas/ChangePlan'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
   /modules/{module}/add-directory:
     post:
       operationId: postModuleAddDirectory
@@ -6203,7 +6296,7 @@ paths:
                   - 192.0.2.12
                 code:
                   type: string
-                  description: The code that it shows
+                  description: The code that it shows; - prompts for it, or reads it from standard input
                   examples:
                   - K7QF-2M4T-9XWA-B3CD
                 name:

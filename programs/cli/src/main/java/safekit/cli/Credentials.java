@@ -18,7 +18,13 @@ final class Credentials {
      * class.
      */
     static boolean concern(Operation<?> operation) {
-        return List.of("arbiter add", "init", "init verify", "backup set")
+        return List.of(
+                        "arbiter add",
+                        "init",
+                        "init verify",
+                        "backup set",
+                        "compare arbiter",
+                        "compare backup")
                 .contains(operation.name());
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Operation;
 import safekit.api.Parameter;
+import safekit.api.catalog.ClusterOperations;
 
 /** Prompts for a command's password, and keeps it out of the command log. */
 final class Secrets {
@@ -121,7 +122,9 @@ final class Secrets {
     void askForDashes(List<String> words, boolean fromTerminal, InputStream in)
             throws UsageError, IOException {
         BufferedReader lines = null;
-        for (Parameter<?> each : options) {
+        List<Parameter<?>> secrets =
+                operation.name().equals("cluster join") ? List.of(ClusterOperations.CODE) : options;
+        for (Parameter<?> each : secrets) {
             int at = words.indexOf(each.key() + "=-");
             if (at < 0) {
                 continue;
@@ -133,7 +136,7 @@ final class Secrets {
             if (value == null || value.isEmpty()) {
                 throw new UsageError(
                         "%s - got no value: type it at the prompt, without redirecting the output, or pass it on standard input"
-                                .formatted(each.option()));
+                                .formatted(each.option().isEmpty() ? each.label() : each.option()));
             }
             words.set(at, each.key() + "=" + value.replaceFirst("^\uFEFF", ""));
         }

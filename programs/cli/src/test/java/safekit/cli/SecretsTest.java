@@ -16,6 +16,7 @@ import safekit.api.Operation;
 import safekit.api.Parameter;
 import safekit.api.Role;
 import safekit.api.catalog.AccountOperations;
+import safekit.api.catalog.ClusterOperations;
 import safekit.api.catalog.NotificationOperations;
 
 class SecretsTest {
@@ -106,6 +107,21 @@ class SecretsTest {
         assertThat(words).containsExactly("token=t0k", "secret=given", "url=https://h/x");
         assertThatThrownBy(() -> secrets.askForDashes(new ArrayList<>(List.of("url=-")), false, in))
                 .hasMessageContaining("--url - got no value");
+    }
+
+    @Test
+    void the_code_of_an_invitation_can_come_from_standard_input() throws UsageError, IOException {
+        var words =
+                new ArrayList<>(
+                        new Usage(ClusterOperations.JOIN)
+                                .read(
+                                        List.of("cluster", "join", "10.1.0.2", "-", "node2"),
+                                        Map.of()));
+        var in = new ByteArrayInputStream("K7QF\n".getBytes(StandardCharsets.UTF_8));
+
+        new Secrets(ClusterOperations.JOIN).askForDashes(words, false, in);
+
+        assertThat(words).contains("code=K7QF", "name=node2");
     }
 
     private static String ask(String input) throws UsageError, IOException {

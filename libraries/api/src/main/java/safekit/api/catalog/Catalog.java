@@ -44,6 +44,7 @@ public final class Catalog {
         add(FarmOperations.SUBJECT);
         add(AccountOperations.SUBJECT);
         add(ProcessOperations.SUBJECT);
+        add(CompareOperations.SUBJECT);
     }
 
     private Catalog() {}

@@ -2,6 +2,7 @@ package safekit.api.catalog;
 
 import static safekit.api.Common.MODULE;
 
+import java.util.List;
 import safekit.api.Common;
 import safekit.api.Done;
 import safekit.api.Operation;
@@ -34,6 +35,11 @@ public final class ChangeOperations {
                     .asWord("DIRECTORY")
                     .required()
                     .described("an absolute path that exists on at least one node");
+    public static final Parameter<List<String>> MACROS =
+            Parameter.list("set")
+                    .asOption("--set", "NAME=VALUE...")
+                    .required()
+                    .described("a macro of userconfig.xml and its new value; can be repeated");
     public static final Parameter<String> SOURCE =
             ControlOperations.SOURCE.described(
                     "the node whose files are kept, if both have files in an added directory");
@@ -62,6 +68,16 @@ public final class ChangeOperations {
                     .description("It edits userconfig.xml, then proceeds like module apply.")
                     .example(
                             "safekit module set-vip 10.1.0.127 -m db", "move db to another address")
+                    .add();
+
+    public static final Operation<ChangePlan> SET_MACRO =
+            change("module set-macro", MACROS, ModuleOperations.FORCE)
+                    .summary("change macros of a module, such as the answers given to init")
+                    .description(
+                            "It edits userconfig.xml, then proceeds like module apply. If a value changes, it restarts the application.")
+                    .example(
+                            "safekit module set-macro --set PORT=5433 -m db",
+                            "move db to another port")
                     .add();
 
     public static final Operation<ChangePlan> ADD_DIRECTORY =

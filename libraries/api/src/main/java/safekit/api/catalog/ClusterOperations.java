@@ -42,7 +42,11 @@ public final class ClusterOperations {
                     .required()
                     .described("the address of the node that has run cluster invite");
     public static final Parameter<String> CODE =
-            Parameter.text("code").asWord("code").required().described("the code that it shows");
+            Parameter.text("code")
+                    .asWord("code")
+                    .required()
+                    .described(
+                            "the code that it shows; - prompts for it, or reads it from standard input");
     public static final Parameter<String> NODE_NAME =
             Parameter.text("name")
                     .asWord("name")

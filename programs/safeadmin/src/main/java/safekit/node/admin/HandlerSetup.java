@@ -1,6 +1,7 @@
 package safekit.node.admin;
 
 import safekit.api.catalog.ArbiterOperations;
+import safekit.api.catalog.CompareOperations;
 import safekit.node.admin.arbiter.Buckets;
 import safekit.node.admin.arbiter.LockStore;
 import safekit.node.admin.change.ChangeHandlers;
@@ -136,6 +137,7 @@ record HandlerSetup(DaemonContext context, Handlers handlers) {
         buckets.register(handlers);
         var arbiter = new ArbiterChange(context, buckets);
         handlers.addAction(ArbiterOperations.ADD, arbiter::add);
+        handlers.add(CompareOperations.ARBITER, arbiter::compare);
         handlers.addAction(ArbiterOperations.REMOVE, arbiter::remove);
         handlers.addAction(ArbiterOperations.PROBE, _ -> {});
         new InitHandlers(context, new FirstModule(context, topology, arbiter)).register(handlers);

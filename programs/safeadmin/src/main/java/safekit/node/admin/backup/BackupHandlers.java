@@ -6,12 +6,16 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import safekit.api.CommandFailed;
+import safekit.api.Comparison;
 import safekit.api.Parameter;
 import safekit.api.Problem.Code;
 import safekit.api.backup.BackupList;
 import safekit.api.catalog.BackupOperations;
+import safekit.api.catalog.CompareOperations;
 import safekit.core.base.BucketUrl;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.replication.backup.BackupPlan;
@@ -21,6 +25,7 @@ import safekit.node.admin.arbiter.BucketArguments;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.operation.Json;
 import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.bucket.Bucket;
 import safekit.node.bucket.BucketAccess;
@@ -31,6 +36,9 @@ import safekit.node.problem.ProblemBoard;
 public final class BackupHandlers {
     /** restic retries an unreachable repository for minutes. */
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(25);
+
+    private static final BackupStore.Settings NO_SETTINGS =
+            new BackupStore.Settings(BackupPlan.DEFAULTS, "", BucketAccess.DEFAULTS);
 
     private final Mirrors mirrors;
     private final BackupStore store;
@@ -49,6 +57,7 @@ public final class BackupHandlers {
         handlers.add(BackupOperations.BEGIN, freeze::begin);
         handlers.addAction(BackupOperations.END, freeze::end);
         handlers.addAction(BackupOperations.SET, this::set);
+        handlers.add(CompareOperations.BACKUP, this::compare);
         handlers.addAction(BackupOperations.OFF, this::off);
         handlers.add(BackupOperations.LIST, this::list);
         handlers.addAction(BackupOperations.NOW, scheduled::now);
@@ -67,13 +76,7 @@ public final class BackupHandlers {
                 mirrors.replication(module).async() == Rfs.Acknowledgement.SECOND,
                 "backups need async=\"second\" in <rfs>, because they delay the writes to the secondary's files");
         BackupStore.Settings before = store.find(module);
-        BackupStore.Settings next =
-                changed(
-                        before != null
-                                ? before
-                                : new BackupStore.Settings(
-                                        BackupPlan.DEFAULTS, "", BucketAccess.DEFAULTS),
-                        call);
+        BackupStore.Settings next = changed(before != null ? before : NO_SETTINGS, call);
         String repository = next.plan().repository();
         for (String other : store.modules()) {
             require(
@@ -109,6 +112,16 @@ public final class BackupHandlers {
         }
         store.put(module, next);
         announce(module, next.plan(), call);
+    }
+
+    private Comparison compare(Call call) throws IOException, CommandFailed {
+        BackupStore.Settings before =
+                Objects.requireNonNullElse(
+                        store.find(mirrors.home(call.module()).name()), NO_SETTINGS);
+        return Comparison.of(
+                Json.members(before),
+                Json.members(changed(before, call)),
+                Set.of("password", "access.accessKey", "access.secretKey"));
     }
 
     private void announce(String module, BackupPlan plan, Call call) throws IOException {

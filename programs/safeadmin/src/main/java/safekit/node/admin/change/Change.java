@@ -10,5 +10,11 @@ import safekit.core.config.module.ModuleConfig;
  * @param summary one line for the plan
  * @param edit gets and returns the text of the file
  * @param isDone whether a configuration has the intended result
+ * @param restarts whether the application is restarted even if the module could apply the change
+ *     while it runs
  */
-record Change(String summary, UnaryOperator<String> edit, Predicate<ModuleConfig> isDone) {}
+record Change(
+        String summary,
+        UnaryOperator<String> edit,
+        Predicate<ModuleConfig> isDone,
+        boolean restarts) {}

@@ -19,6 +19,7 @@ import safekit.api.catalog.ChangeOperations;
 import safekit.api.catalog.InitOperations;
 import safekit.api.control.ChangePlan;
 import safekit.core.config.IpAddress;
+import safekit.core.config.init.MacroChange;
 import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.module.ConfigEdits;
 import safekit.core.config.module.FilledTemplate;
@@ -32,12 +33,13 @@ import safekit.node.admin.handler.data.ModuleDataHandlers;
 import safekit.node.admin.install.Delivery;
 import safekit.node.admin.install.FreedDirectories;
 import safekit.node.admin.install.NewDirectory;
+import safekit.node.admin.install.Template;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 
 /**
- * Handles {@code module apply}, {@code module set-vip} and {@code module add-directory}.
- * Thread-safe.
+ * Handles {@code module apply}, {@code module set-vip}, {@code module set-macro} and {@code module
+ * add-directory}. Thread-safe.
  */
 public final class ChangeHandlers {
     private final DaemonContext context;
@@ -50,11 +52,13 @@ public final class ChangeHandlers {
     public void register(Handlers handlers) {
         handlers.add(ChangeOperations.APPLY, this::apply);
         handlers.add(ChangeOperations.SET_VIP, this::setVip);
+        handlers.add(ChangeOperations.SET_MACRO, this::setMacro);
         handlers.add(ChangeOperations.ADD_DIRECTORY, this::addDirectory);
         for (var each :
                 List.of(
                         ChangeOperations.APPLY,
                         ChangeOperations.SET_VIP,
+                        ChangeOperations.SET_MACRO,
                         ChangeOperations.ADD_DIRECTORY)) {
             handlers.guardForwarding(each, ChangeHandlers::requireOneNode);
         }
@@ -122,7 +126,7 @@ public final class ChangeHandlers {
                                 old,
                                 address.toString());
         String summary = "The virtual IP address changes from %s to %s.".formatted(old, address);
-        return run(new Change(summary, edit, isDone), call);
+        return run(new Change(summary, edit, isDone, false), call);
     }
 
     /** The virtual IP addresses, each with the name of its interface or an empty text. */
@@ -153,6 +157,29 @@ public final class ChangeHandlers {
         return old;
     }
 
+    /** Always restarts, because most macros are variables that the start scripts read. */
+    private ChangePlan setMacro(Call call) throws IOException, CommandFailed {
+        var typed = new LinkedHashMap<String, String>();
+        for (String setting : call.get(ChangeOperations.MACROS)) {
+            String[] pair = setting.split("=", 2);
+            if (pair.length != 2) {
+                throw invalid("--set needs NAME=VALUE, not '%s'".formatted(setting));
+            }
+            typed.put(pair[0].strip(), pair[1]);
+        }
+        ModuleConfig active = active(call);
+        var macros =
+                new MacroChange(
+                        active, Template.parametersIn(context.configured(call).current()), typed);
+        String rejection = macros.rejection();
+        if (rejection != null) {
+            throw invalid(rejection);
+        }
+        return macros.isDoneIn(active)
+                ? ChangePlan.unchanged(call.module())
+                : run(new Change(macros.summary(), macros::edit, macros::isDoneIn, true), call);
+    }
+
     private ChangePlan addDirectory(Call call) throws IOException, CommandFailed {
         Path directory = directory(call);
         ModuleConfig active = active(call);
@@ -167,7 +194,8 @@ public final class ChangeHandlers {
                 new Change(
                         directory + " becomes a replicated directory.",
                         xml -> ConfigEdits.withReplicated(xml, directory.toString()),
-                        isDone),
+                        isDone,
+                        false),
                 call);
     }
 

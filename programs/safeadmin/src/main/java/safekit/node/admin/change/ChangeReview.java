@@ -70,7 +70,11 @@ record ChangeReview(DaemonContext context, Call call) {
                 change == null ? differences(before, next) : List.of(change.summary());
         List<String> paths = addedPaths(before, next);
         if (paths.isEmpty()) {
-            return planner.plan(changes, nodes(), effects(xml), List.of(), null);
+            var effects = new ArrayList<>(effects(xml));
+            if (change != null && change.restarts()) {
+                effects.add(Effect.NEEDS_STOP);
+            }
+            return planner.plan(changes, nodes(), effects, List.of(), null);
         }
         List<AddedDirectory> added = inspect(paths);
         ChangePlan plan =

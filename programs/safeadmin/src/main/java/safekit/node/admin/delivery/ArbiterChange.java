@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
+import safekit.api.Comparison;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ArbiterOperations;
 import safekit.api.catalog.LockOperations;
@@ -31,6 +33,9 @@ import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.OptionalFiles;
 import safekit.node.admin.link.NodeSession;
 import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Json;
+import safekit.node.bucket.BucketAccess;
+import safekit.node.bucket.LockLocation;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.PairFile;
 import safekit.node.store.ResourceStore;
@@ -85,6 +90,27 @@ public record ArbiterChange(DaemonContext context, Buckets buckets) {
         apply(mirror, xml -> ArbiterText.with(xml, arbiter, timeout), call);
         buckets.keepOnly(mirror.name(), arbiter);
         awaitProtection(mirror, arbiter, isNew ? startMicros : 0, call);
+    }
+
+    /** What {@link #add} would change. It contacts no arbiter. */
+    public Comparison compare(Call call) throws IOException, CommandFailed {
+        Arbiter current = mirror(call.module()).heart().arbiter();
+        String before = current == null ? "" : current.name();
+        String typed = call.get(ArbiterOperations.NODE);
+        if (!BucketUrl.isMeant(typed)) {
+            return Comparison.of(Map.of("arbiter", before), Map.of("arbiter", typed), Set.of());
+        }
+        String url = BucketArguments.url(typed).toString();
+        LockLocation lock = LockLocation.find(context.home(), call.module(), url);
+        BucketAccess stored = lock == null ? BucketAccess.DEFAULTS : lock.access();
+        return Comparison.of(
+                Map.of("arbiter", before, "access", Json.members(stored)),
+                Map.of(
+                        "arbiter",
+                        url,
+                        "access",
+                        Json.members(BucketArguments.access(call, stored))),
+                Set.of("access.accessKey", "access.secretKey"));
     }
 
     public synchronized void remove(Call call) throws IOException, CommandFailed {

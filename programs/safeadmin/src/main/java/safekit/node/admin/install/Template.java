@@ -3,12 +3,14 @@ package safekit.node.admin.install;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.config.Finding;
 import safekit.core.config.Parsed;
 import safekit.core.config.init.TemplateDeclaration;
+import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.xml.XmlBytes;
 import safekit.linux.file.FileTree;
 import safekit.node.home.Home;
@@ -23,8 +25,20 @@ public record Template(Path archive, String userconfig, TemplateDeclaration decl
             return new Template(archive, xml, TemplateDeclaration.implicit(xml));
         }
         String file = archive + ": " + TemplateDeclaration.FILE;
-        String text = usable(XmlBytes.decode(file, declared));
-        return new Template(archive, xml, usable(TemplateDeclaration.read(file, text)));
+        return new Template(archive, xml, parse(file, declared));
+    }
+
+    /** The parameters that the files of an installed module declare. */
+    public static List<TemplateParameter> parametersIn(Path module)
+            throws IOException, CommandFailed {
+        Path file = module.resolve(TemplateDeclaration.FILE);
+        return Files.exists(file)
+                ? parse(file.toString(), Files.readAllBytes(file)).parameters()
+                : List.of();
+    }
+
+    private static TemplateDeclaration parse(String file, byte[] content) throws CommandFailed {
+        return usable(TemplateDeclaration.read(file, usable(XmlBytes.decode(file, content))));
     }
 
     private static <T> T usable(Parsed<T> parsed) throws CommandFailed {

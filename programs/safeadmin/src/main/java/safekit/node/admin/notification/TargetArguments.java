@@ -51,8 +51,16 @@ import safekit.node.admin.operation.Json;
  *
  * @param old null for a new target
  */
-record TargetArguments(Call call, @Nullable Target old, ClusterTargets secrets) {
+record TargetArguments(Call call, @Nullable Target old, Encryption secrets) {
     private static final int MAX_LENGTH = 4096;
+
+    /** Gives a secret the form in which a target stores it. */
+    interface Encryption {
+        /**
+         * @param former the stored form of the secret that it replaces; empty if there is none
+         */
+        String encrypt(String secret, String former) throws IOException;
+    }
 
     Target target(String name, String type) throws IOException, InvalidTarget {
         Mail mail = type.equals("mail") ? mail(old == null ? null : old.mail()) : null;
@@ -133,7 +141,7 @@ record TargetArguments(Call call, @Nullable Target old, ClusterTargets secrets) 
         }
         String password =
                 call.has(PASSWORD)
-                        ? secrets.encrypt(given(PASSWORD, ""))
+                        ? secrets.encrypt(given(PASSWORD, ""), former.encryptedPassword())
                         : former.encryptedPassword();
         if (password.isEmpty()) {
             throw new InvalidTarget("the login needs a password: add --password - to type it");
@@ -174,7 +182,7 @@ record TargetArguments(Call call, @Nullable Target old, ClusterTargets secrets) 
 
     private String secret(Parameter<String> parameter, String former)
             throws IOException, InvalidTarget {
-        return call.has(parameter) ? secrets.encrypt(given(parameter, "").strip()) : former;
+        return call.has(parameter) ? secrets.encrypt(given(parameter, "").strip(), former) : former;
     }
 
     private static void checkKeys(String secret, String token) throws InvalidTarget {

@@ -3,8 +3,12 @@ package safekit.node.admin.notification;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Comparison;
 import safekit.api.Problem.Code;
+import safekit.api.catalog.CompareOperations;
 import safekit.api.catalog.NotificationOperations;
 import safekit.api.notification.NotificationStatus;
 import safekit.api.notification.TargetInfo;
@@ -16,6 +20,7 @@ import safekit.core.web.ExternalText;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.operation.Json;
 import safekit.node.home.Home;
 
 /** Changes the targets and the switch on all nodes. */
@@ -28,11 +33,37 @@ record TargetHandlers(
         handlers.addChange(NotificationOperations.REMOVE, this::remove);
         handlers.addChange(NotificationOperations.ENABLE, this::enable);
         handlers.addChange(NotificationOperations.DISABLE, this::disable);
+        handlers.add(CompareOperations.MAIL, call -> compare(call, "mail"));
+        handlers.add(CompareOperations.WEBHOOK, call -> compare(call, "webhook"));
+        handlers.add(CompareOperations.PROGRAM, call -> compare(call, "program"));
     }
 
-    private synchronized void set(Call call, String type) throws IOException, CommandFailed {
+    private Comparison compare(Call call, String type) throws IOException, CommandFailed {
+        Target old = targets.find(call.get(NotificationOperations.NAME));
+        return Comparison.of(
+                old == null ? Map.of() : Json.members(old),
+                Json.members(requested(call, type, old, this::comparable)),
+                Set.of(
+                        "mail.encryptedPassword",
+                        "webhook.encryptedUrl",
+                        "webhook.encryptedSecret",
+                        "webhook.encryptedToken"));
+    }
+
+    /** Encrypting a secret again gives another text, so the stored one is decrypted instead. */
+    private String comparable(String secret, String former) throws IOException {
+        if (secret.isEmpty()) {
+            return "";
+        }
+        return !former.isEmpty() && new Tools(home).decrypt(former).equals(secret)
+                ? former
+                : "changed";
+    }
+
+    private Target requested(
+            Call call, String type, @Nullable Target old, TargetArguments.Encryption secrets)
+            throws IOException, CommandFailed {
         String name = call.get(NotificationOperations.NAME);
-        Target old = targets.find(name);
         if (old != null && !old.type().equals(type)) {
             throw new CommandFailed(Code.CONFLICT, "%s is a %s target".formatted(name, old.type()))
                     .advise(
@@ -44,12 +75,17 @@ record TargetHandlers(
                     Code.TOO_LARGE,
                     "a cluster can have at most %d targets".formatted(TargetRules.MAX_TARGETS));
         }
-        Target target;
         try {
-            target = new TargetArguments(call, old, targets).target(TargetRules.name(name), type);
+            return new TargetArguments(call, old, secrets).target(TargetRules.name(name), type);
         } catch (InvalidTarget e) {
             throw new CommandFailed(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
         }
+    }
+
+    private synchronized void set(Call call, String type) throws IOException, CommandFailed {
+        String name = call.get(NotificationOperations.NAME);
+        Target old = targets.find(name);
+        Target target = requested(call, type, old, (secret, _) -> targets.encrypt(secret));
         for (String module : target.selection().modules()) {
             if (!new Modules(home).isInstalled(Modules.valid(module))) {
                 call.warnWithLabel(

@@ -24,6 +24,10 @@ record Tools(Home home) {
         return run(secret, "safeenc", List.of("-e"));
     }
 
+    String decrypt(String encrypted) throws IOException {
+        return run(encrypted, "safeenc", List.of("-d"));
+    }
+
     /** Sends a test message to these targets, as the user of safenotif. */
     List<Spool.TestResult> test(List<String> targets) throws IOException {
         var arguments = new ArrayList<>(List.of("--test"));

@@ -42,4 +42,9 @@ public final class Json {
             throw new IOException("invalid JSON: " + e.getOriginalMessage(), e);
         }
     }
+
+    /** The members of a record's JSON form. */
+    public static Map<String, Object> members(Record value) throws IOException {
+        return readObject(write(value));
+    }
 }

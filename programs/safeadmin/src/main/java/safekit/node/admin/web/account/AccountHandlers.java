@@ -14,17 +14,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Comparison;
 import safekit.api.Problem.Code;
 import safekit.api.Role;
 import safekit.api.account.ApiKeyList;
 import safekit.api.account.NewApiKey;
 import safekit.api.account.UserList;
 import safekit.api.catalog.AccountOperations;
+import safekit.api.catalog.CompareOperations;
 import safekit.core.web.ExternalText;
 import safekit.core.web.KeyLimits;
 import safekit.core.web.SessionStamps;
@@ -41,6 +44,7 @@ public record AccountHandlers(Accounts accounts, SharedEntries entries) {
 
     public void register(Handlers handlers) {
         handlers.addChange(AccountOperations.USER_ADD, this::add);
+        handlers.add(CompareOperations.USER, this::compare);
         handlers.addChange(AccountOperations.USER_PASSWD, this::changePassword);
         handlers.addChange(AccountOperations.USER_ROLE, this::changeRole);
         handlers.addChange(AccountOperations.USER_REMOVE, this::remove);
@@ -83,6 +87,20 @@ public record AccountHandlers(Accounts accounts, SharedEntries entries) {
                             .formatted(edit));
         }
         entries.distribute(call);
+    }
+
+    private Comparison compare(Call call) throws CommandFailed {
+        User old = accounts.users().getOrDefault(call.get(USER_NAME), new User("", ""));
+        String password = call.get(PASSWORD);
+        boolean same = !old.hash().isEmpty() && Passwords.matches(password, old.hash());
+        return Comparison.of(
+                Map.of("role", old.role(), "password", old.hash()),
+                Map.of(
+                        "role",
+                        call.get(ROLE_OPTION),
+                        "password",
+                        same ? old.hash() : Passwords.hash(password)),
+                Set.of("password"));
     }
 
     private void changePassword(Call call) throws IOException, CommandFailed {

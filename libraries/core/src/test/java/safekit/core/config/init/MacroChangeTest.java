@@ -1,0 +1,60 @@
+package safekit.core.config.init;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleReader;
+
+class MacroChangeTest {
+    private static final String XML =
+            """
+            <safe>
+              <macro name="PORT" value="80"/>
+              <macro name="LOGS" value="/logs"/>
+              <macro name="VIRTUAL_IP" value="10.1.0.9"/>
+              <service mode="light"/>
+            </safe>
+            """;
+    private static final String TEMPLATE =
+            """
+            <template title="Wiki">
+              <parameter name="PORT" type="port"/>
+              <parameter name="LOGS" type="replicated"/>
+            </template>
+            """;
+
+    @Test
+    void only_a_different_value_is_changed() {
+        MacroChange change = change(Map.of("PORT", " 81", "LOGS", "/logs/"));
+
+        assertThat(change.rejection()).isNull();
+        assertThat(change.summary()).isEqualTo("PORT changes from '80' to '81'.");
+        assertThat(change.edit(XML)).isEqualTo(XML.replace("80", "81"));
+        assertThat(change.isDoneIn(read(XML))).isFalse();
+        assertThat(change.isDoneIn(read(change.edit(XML)))).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PROT, 81, no macro PROT",
+        "PORT, http, a port from 1",
+        "LOGS, /other, cannot move",
+        "VIRTUAL_IP, 10.1.0.8, set-vip"
+    })
+    void a_wrong_change_is_refused(String name, String value, String reason) {
+        assertThat(change(Map.of(name, value)).rejection()).contains(reason);
+    }
+
+    private static MacroChange change(Map<String, String> typed) {
+        return new MacroChange(
+                read(XML), TemplateDeclaration.read("", TEMPLATE).usable().parameters(), typed);
+    }
+
+    private static ModuleConfig read(String xml) {
+        return ModuleReader.read("", xml, Map.of()).usable();
+    }
+}
