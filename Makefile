@@ -34,7 +34,7 @@ LONG_LAB := mvn -B -pl tests/lab test -Pacceptance -Dlab.java.options=
 # Each runs the script of its name in tests/applications.
 FEATURE_TESTS := $(addprefix test-,crashes unreplicated learned-services isolated-drill repair changes mails package-upgrades release)
 
-.PHONY: help test test-extended test-all prepare-demo prepare-test prepare-packages unit part check formatted lint format sim dist packages check-packages test-packages test-rpm test-month test-bucket test-templates test-applications $(FEATURE_TESTS) watch-cost test-vms test-selinux test-images try-packages lab stories screenshot compatibility mixed-versions demo bench charts soak fuzz endurance days classes clean
+.PHONY: help test test-extended test-all prepare-demo prepare-test prepare-packages unit part check formatted lint format sim dist packages check-packages test-packages test-rpm test-month test-ansible test-bucket test-templates test-applications $(FEATURE_TESTS) watch-cost test-vms test-selinux test-images try-packages lab stories screenshot compatibility mixed-versions demo bench charts soak fuzz endurance days classes clean
 
 help:
 	@echo "make test     unit tests, a failover of PostgreSQL and the console, then the time of each class"
@@ -43,7 +43,7 @@ help:
 	@echo "make unit     unit and property tests, simulation, file system, network"
 	@echo "make part     the unit tests of one part, or of one package in it: PART=core PACKAGE=mirror"
 	@echo "make check    format, lint and the unit tests of make test: before each commit"
-	@echo "make lint     compiles sources and tests with Error Prone and NullAway; ESLint and tsc for the console; ShellCheck"
+	@echo "make lint     compiles sources and tests with Error Prone and NullAway; ESLint and tsc for the console; ansible-lint, flake8 and mypy for the collection; ShellCheck"
 	@echo "make format   formats the sources"
 	@echo "make dist     builds target/safekit, a relocatable installation"
 	@echo "make packages builds a .deb and an .rpm in target/packages"
@@ -56,6 +56,7 @@ help:
 	@echo "make test-rpm  rpm installs, upgrades and removes the .rpm on two hosts with systemd"
 	@echo "make test-packages  check-packages, a short pass of try-packages, and services under systemd"
 	@echo "make test-month  an administrator's first month with Debian's applications on two hosts with systemd"
+	@echo "make test-ansible  the Ansible collection on three hosts with systemd: DEB=file, ARGS=sections"
 	@echo "make test-bucket  a bucket as arbiter, and backups, with MinIO, restic and PostgreSQL"
 	@echo "make test-templates  the templates' scripts against the real programs, without a cluster"
 	@echo "make test-applications  each template with its application through failovers: TEMPLATES=redis, DEB=file"
@@ -114,6 +115,7 @@ lint:
 	$(SIDE_BY_SIDE) -Plint test-compile
 	$(NPM_RUN) typecheck
 	$(NPM_RUN) lint
+	tests/ansible/lint
 	shellcheck -x --severity=warning $$(grep -lE -d skip '^#(!/bin/(ba)?sh| shellcheck shell)' \
 	    packaging/* packaging/package/* tests/harness/* tests/release/* tests/systemd/*) .ci/run
 
@@ -170,6 +172,10 @@ test-month: packages
 	packaging/prepare try-packages
 	tests/systemd/healthcheck target/packages/*.deb
 	tests/systemd/month target/packages/*.deb
+
+test-ansible: $(if $(DEB),,packages)
+	for purpose in try-packages repositories ansible try-ansible; do packaging/prepare $$purpose || exit; done
+	tests/ansible/run $(or $(DEB),target/packages/*.deb) $(ARGS)
 
 test-bucket:
 	packaging/prepare bucket

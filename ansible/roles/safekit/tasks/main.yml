@@ -1,0 +1,25 @@
+---
+- name: Set up SafeKit
+  any_errors_fatal: true
+  block:
+    - name: Check the play and the nodes
+      ansible.builtin.import_tasks: preflight.yml
+
+    - name: Install the package
+      ansible.builtin.include_tasks:
+        file: "{{ 'apt' if ansible_facts.pkg_mgr == 'apt' else 'dnf' }}.yml"
+
+    - name: Install restic for backups
+      ansible.builtin.package:
+        name: restic
+      when: inventory_hostname in __safekit_plan.backup_hosts
+
+    - name: Open the firewall
+      ansible.builtin.command:
+        cmd: /opt/safekit/private/bin/firewallcfg add
+        creates: /var/safekit/firewall/node
+      when: safekit_open_firewall | bool
+
+    - name: Configure the cluster
+      ansible.builtin.import_tasks: configure.yml
+      run_once: true # noqa: run-once[task]

@@ -1,0 +1,7 @@
+---
+__safekit_options: "{{ (lookup('file', role_path ~ '/meta/argument_specs.yml') | from_yaml).argument_specs.main.options | list }}"
+__safekit_unknown: "{{ query('varnames', '^safekit_') | difference(__safekit_options) }}"
+__safekit_absent: "{{ safekit_nodes | symmetric_difference(ansible_play_batch) }}"
+__safekit_url: "{{ safekit_repository_url.rstrip('/') }}"
+__safekit_pinned: "{{ safekit_version not in ['present', 'latest'] }}"
+__safekit_state: "{{ 'latest' if safekit_version == 'latest' else 'present' }}"
