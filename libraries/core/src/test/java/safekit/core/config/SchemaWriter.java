@@ -28,6 +28,16 @@ public final class SchemaWriter {
                     "safe/service/heart/arbiter@node",
                     "safe/service/farm/lan@name");
 
+    /** These depend on other settings. They are only described, or validators would insert them. */
+    private static final Set<String> VARYING_DEFAULTS =
+            Set.of(
+                    "safe/service/rfs@packetsize",
+                    "safe/service/rfs@reipacketsize",
+                    "safe/service/rfs@ruzone_blocksize",
+                    "safe/service/check/tcp@action",
+                    "safe/service/check/ip@when",
+                    "safe/service/check/module/to@port");
+
     /** Patterns of values that a reader accepts besides those that its error message names. */
     private static final Map<String, String> OTHER_VALUES =
             Map.of(
@@ -119,9 +129,7 @@ public final class SchemaWriter {
         String byDefault = attribute.defaultValue();
         if (byDefault != null) {
             text += " Default: " + byDefault.replace("*n*", "(module id)") + ".";
-            // Validators insert a declared default, so it must not depend on other settings.
-            boolean conditional = attribute.description().contains("default is");
-            if (!conditional && LITERAL.matcher(byDefault).matches()) {
+            if (!VARYING_DEFAULTS.contains(path) && LITERAL.matcher(byDefault).matches()) {
                 use = set("default", byDefault);
             }
         }

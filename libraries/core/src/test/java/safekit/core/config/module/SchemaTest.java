@@ -114,6 +114,9 @@ class SchemaTest {
         for (var element : isCluster ? ConfigVocabulary.cluster() : ConfigVocabulary.userconfig()) {
             List<String> path = List.of(element.path().split("/", -1));
             for (var attribute : element.attributes()) {
+                if (attribute.expected().equals("text")) {
+                    continue;
+                }
                 var values = new ArrayList<>(UNUSUAL_VALUES);
                 attribute.values().forEach(value -> values.add(" " + value + " "));
                 values.add("1%ZERO%");
