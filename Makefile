@@ -34,7 +34,7 @@ LONG_LAB := mvn -B -pl tests/lab test -Pacceptance -Dlab.java.options=
 # Each runs the script of its name in tests/applications.
 FEATURE_TESTS := $(addprefix test-,crashes unreplicated learned-services isolated-drill repair changes mails package-upgrades release)
 
-.PHONY: help test test-extended test-all prepare-demo prepare-test prepare-packages unit part check formatted lint format sim dist packages check-packages test-packages test-rpm test-month test-ansible test-bucket test-templates test-applications $(FEATURE_TESTS) watch-cost test-vms test-selinux test-images try-packages lab stories screenshot compatibility mixed-versions demo bench charts soak fuzz endurance days classes clean
+.PHONY: help test test-extended test-all prepare-demo prepare-test prepare-packages unit part check formatted lint format sim dist packages check-packages test-packages test-rpm test-month test-ansible test-bucket test-templates test-applications $(FEATURE_TESTS) watch-cost test-vms test-selinux test-images try-packages lab stories screenshot site test-site compatibility mixed-versions demo bench charts soak fuzz endurance days classes clean
 
 help:
 	@echo "make test     unit tests, a failover of PostgreSQL and the console, then the time of each class"
@@ -67,6 +67,8 @@ help:
 	@echo "make lab      acceptance tests on lab hosts: TEST=MirrorTest for one class, SEED and ACTS for AdministratorTest"
 	@echo "make stories  the console in Chromium against lab hosts: STORY=file for one"
 	@echo "make screenshot  renews the pictures of the console in the README and the manual"
+	@echo "make site     builds the documentation site in target/site; a broken link fails it"
+	@echo "make test-site  that site in Chromium: search, diagrams, the API reference, a phone's width, offline use"
 	@echo "make compatibility  the acceptance tests of the first release on today's tree: TEST as above"
 	@echo "make mixed-versions  a rolling upgrade from the last release without arbiters, which then gets one"
 	@echo "make demo     a failover on two hosts, a farm of three, then the web console: ARGS=--exit to end by itself"
@@ -226,6 +228,14 @@ stories: prepare-test $(BUILT)
 screenshot: prepare-test $(BUILT)
 	$(MVN) compile -pl tests/lab
 	$(NPM_RUN) readme
+
+site:
+	packaging/prepare site
+	rm -rf target/site
+	packaging/site target/site
+
+test-site: prepare-test site
+	$(NPM_RUN) site
 
 # The first release's own tests drive today's tree, as scripts that were written for it would.
 compatibility: prepare-test $(BUILT)
