@@ -6,6 +6,11 @@
   <version>${revision}</version>
   <packaging>pom</packaging>
   <name>SafeKit for Linux</name>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+    </license>
+  </licenses>
 
   <!-- Maven parts, in the words of ARCHITECTURE.md; "module" is the user's word. -->
   <modules>
