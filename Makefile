@@ -43,7 +43,7 @@ help:
 	@echo "make unit     unit and property tests, simulation, file system, network"
 	@echo "make part     the unit tests of one part, or of one package in it: PART=core PACKAGE=mirror"
 	@echo "make check    format, lint and the unit tests of make test: before each commit"
-	@echo "make lint     compiles sources and tests with Error Prone and NullAway; ESLint and tsc for the console; ansible-lint, flake8 and mypy for the collection; ShellCheck"
+	@echo "make lint     compiles sources and tests with Error Prone and NullAway; ESLint and tsc for the console; ansible-lint; flake8 and mypy for Python; ShellCheck"
 	@echo "make format   formats the sources"
 	@echo "make dist     builds target/safekit, a relocatable installation"
 	@echo "make packages builds a .deb and an .rpm in target/packages"
@@ -118,6 +118,7 @@ lint:
 	$(NPM_RUN) typecheck
 	$(NPM_RUN) lint
 	tests/ansible/lint
+	cd packaging/mkdocs && flake8 . && mypy .
 	shellcheck -x --severity=warning $$(grep -lE -d skip '^#(!/bin/(ba)?sh| shellcheck shell)' \
 	    packaging/* packaging/package/* tests/harness/* tests/release/* tests/systemd/*) .ci/run
 

@@ -13,7 +13,7 @@ from pages import API_PAGE, CONSOLE, MANUAL, ROOT, SECTIONS
 CONTENTS = f"{MANUAL}/README.md"
 PERFORMANCE = "docs/performance.md"
 
-Entries = list[Union[str, dict[str, str], dict[str, "Entries"]]]
+Entries = list[Union[str, dict[str, Union[str, "Entries"]]]]
 
 
 def on_files(files: Files, config: MkDocsConfig) -> None:

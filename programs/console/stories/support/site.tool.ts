@@ -129,12 +129,16 @@ test('links lead to directories and source files', async ({ page }) => {
   await page.locator('.md-content').getByRole('link', { name: 'Protocols' }).click();
   await expect(page.locator('.md-content')).toContainText('The replication stream');
   await page.goto('docs/testing.html');
-  await page.locator('a[href*="hosts.sh"]').first().click();
-  await expect(page.locator('body')).toHaveText(read('tests/harness/hosts.sh'));
+  const link = page.locator('a[href*="hosts.sh"]').first();
+  const response = await page.request.get(await link.evaluate((a: HTMLAnchorElement) => a.href));
+  expect(response.headers()['content-type']).toContain('text/plain');
+  expect(await response.text()).toBe(read('tests/harness/hosts.sh'));
 });
 
 test('every page fits a phone and shows its pictures', async ({ page }) => {
   await page.setViewportSize(PHONE);
+  // Each page would spend most of its time on building the search index.
+  await page.route('**/search_index.json', () => undefined);
   const files = filesIn(SITE, '.html');
   expect(files.length).toBeGreaterThan(100);
   for (const file of files) {
