@@ -137,8 +137,7 @@ test('links lead to directories and source files', async ({ page }) => {
 
 test('every page fits a phone and shows its pictures', async ({ page }) => {
   await page.setViewportSize(PHONE);
-  // Each page would spend most of its time on building the search index.
-  await page.route('**/search_index.json', () => undefined);
+  test.slow();
   const files = filesIn(SITE, '.html');
   expect(files.length).toBeGreaterThan(100);
   for (const file of files) {
