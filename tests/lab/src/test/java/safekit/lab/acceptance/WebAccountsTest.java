@@ -38,7 +38,7 @@ class WebAccountsTest {
                     () -> users(node1).equals("User Role\nann Admin\n"));
             assertThat(node1.sh("cat safekit/web/conf/user.conf.replaced-1").out())
                     .startsWith("lost:");
-            assertThat(node1.safekit("status").out()).contains("user.conf.replaced-1");
+            assertThat(node1.safekit("status", "-v").out()).contains("user.conf.replaced-1");
 
             // script gives the command a terminal.
             node1.sh(
