@@ -137,7 +137,11 @@ test('links lead to directories and source files', async ({ page }) => {
 
 test('every page fits a phone and shows its pictures', async ({ page }) => {
   await page.setViewportSize(PHONE);
-  test.slow();
+  // Indexing the whole site again for each page would take most of the time.
+  const index = JSON.parse(read('target/site/search/search_index.json')) as object;
+  await page.route('**/search_index.json', (route) =>
+    route.fulfill({ json: { ...index, docs: [] } }),
+  );
   const files = filesIn(SITE, '.html');
   expect(files.length).toBeGreaterThan(100);
   for (const file of files) {
