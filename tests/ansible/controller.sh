@@ -20,12 +20,15 @@ set_up() { # package
 home = $work/ansible
 collections_path = $work/collections
 remote_user = deploy
+gathering = smart
+fact_caching = jsonfile
+fact_caching_connection = $work/facts
 private_key_file = $work/id
 interpreter_python = /usr/bin/python3
 [ssh_connection]
 pipelining = true
 control_path_dir = $work
-ssh_args = -F none -o UserKnownHostsFile=$work/known_hosts -o ControlMaster=auto -o ControlPersist=20 -o ServerAliveInterval=5
+ssh_args = -F none -o UserKnownHostsFile=$work/known_hosts -o ControlMaster=auto -o ControlPersist=60 -o ServerAliveInterval=5
 END
     install_collection
 }
@@ -43,7 +46,7 @@ ExecStart=bash -c "while sleep 0.2; do pgrep -af 'safekit.cli.Mai[n]|S3CRE[T]'; 
 [Install]
 WantedBy=multi-user.target
 END
-    systemctl --quiet --root="$1" enable address.service command-lines.service
+    if [ "${1##*/}" = node1 ]; then systemctl --quiet --root="$1" enable command-lines.service; fi
     systemctl --quiet --root="$1" add-wants multi-user.target address.service
 }
 install_collection() {
