@@ -58,6 +58,9 @@ public final class MacroChange {
                 return name
                         + " is a replicated directory, which this command cannot move: see changing-a-module.md in the manual";
             }
+            if (parameter != null && parameter.type() == TemplateParameter.Type.SIZE) {
+                return name + " applies only to a new image: use safekit image grow";
+            }
             String reason = parameter == null ? null : parameter.reject(each.getValue());
             if (reason != null) {
                 return reason;

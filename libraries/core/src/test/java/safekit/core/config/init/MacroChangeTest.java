@@ -16,6 +16,7 @@ class MacroChangeTest {
               <macro name="PORT" value="80"/>
               <macro name="LOGS" value="/logs"/>
               <macro name="VIRTUAL_IP" value="10.1.0.9"/>
+              <macro name="SIZE" value="1G"/>
               <service mode="light"/>
             </safe>
             """;
@@ -23,6 +24,7 @@ class MacroChangeTest {
             """
             <template title="Wiki">
               <parameter name="PORT" type="port"/>
+              <parameter name="SIZE" type="size"/>
               <parameter name="LOGS" type="replicated"/>
             </template>
             """;
@@ -43,6 +45,7 @@ class MacroChangeTest {
         "PROT, 81, no macro PROT",
         "PORT, http, a port from 1",
         "LOGS, /other, cannot move",
+        "SIZE, 2G, image grow",
         "VIRTUAL_IP, 10.1.0.8, set-vip"
     })
     void a_wrong_change_is_refused(String name, String value, String reason) {

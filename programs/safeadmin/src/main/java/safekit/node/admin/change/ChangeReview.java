@@ -37,6 +37,7 @@ import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.delivery.ModuleDelivery;
 import safekit.node.admin.handler.control.NodeControl;
 import safekit.node.admin.install.FreedDirectories;
+import safekit.node.admin.install.SetupScript;
 import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.home.ModuleHome;
@@ -72,6 +73,10 @@ record ChangeReview(DaemonContext context, Call call) {
         if (paths.isEmpty()) {
             var effects = new ArrayList<>(effects(xml));
             if (change != null && change.restarts()) {
+                String unmet = SetupScript.unmet(module, next);
+                if (!unmet.isEmpty()) {
+                    throw new CommandFailed(Code.CONFLICT, "nothing was changed").because(unmet);
+                }
                 effects.add(Effect.NEEDS_STOP);
             }
             return planner.plan(changes, nodes(), effects, List.of(), null);
