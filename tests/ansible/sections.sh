@@ -46,6 +46,7 @@ test_refusals() {
     refuses 'in: node2, node3.*without --limit' --limit node1
     refuses 'Unknown variables: safekit_module\.' -e safekit_module=db
     refuses 'pasword.*Supported parameters' -e '{safekit_web_users: [{name: a, pasword: "{{ vault_other }}"}]}'
+    refuses "A value in the field 'safekit_web_users'" -e '{safekit_web_users: [[{password: "{{ vault_other }}"}]]}'
     refuses 'PORT in quotes.*set initial.source.*Set initial.allow_restart' \
         -e '{safekit_modules: [{name: new, template: redis.safe, nodes: [node1, node2], answers: {PORT: on}}]}'
     refuses 'no macro PROT' -e @tests/ansible/answers.yml -e '{answers: {PROT: 1}}'
@@ -117,16 +118,35 @@ test_files() {
     files+=(-e 'word=second vip=10.1.0.131')
     refuses safekit_allow_restart=true "${files[@]}" --check
     refuses safekit_allow_restart=true "${files[@]}"
+    [ "$(grep -c "^TASK.*: Set up" "$work/play.log")" = 1 ] || fail "the play went on after a module had failed"
     expect '^node3 first $' on node3 cat /srv/own/starts
     changes "$modules" "${files[@]}" -e safekit_allow_restart=true
     expect '^node3 first second $' on node3 cat /srv/own/starts
     step "an administrator's draft is not overwritten"
     on node2 sed -i s/second/draft/ /opt/safekit/modules/own/bin/start_prim
     refuses 'edits on this node that were never applied' "${files[@]}"
-    on node2 sed -i s/draft/second/ /opt/safekit/modules/own/bin/start_prim
+    changes "$modules" "${files[@]}" -e word=draft # The same state as after an interrupted run.
     logged stop.log on node2 safekit module stop -m own
     logged stop.log on node2 safekit module stop -m web
     logged stop.log on node2 safekit -H '*' module uninstall -m web
+}
+
+test_backups() {
+    local host options=(-e @tests/ansible/backups.yml)
+    step "a new mirror is not started over the backups of a lost one"
+    serve_bucket S3CRET-other
+    for host in node1 node2; do on $host mkdir /srv/lost; done
+    changes "$modules" "${options[@]}"
+    logged backup.log on node1 safekit backup now -m lost
+    logged stop.log on node1 safekit module stop -m lost
+    logged stop.log on node1 safekit -H node1,node2 module uninstall -m lost
+    refuses 'already has backups' "${options[@]}"
+    expect '^STOP' on node1 safekit state -m lost
+    step "a later run completes the first start"
+    changes "$modules" "${options[@]}" -e repository=other
+    expect '^PRIM' on node1 safekit state -m lost
+    logged stop.log on node1 safekit module stop -m lost
+    logged stop.log on node1 safekit backup off -m lost
 }
 
 test_upgrade() {

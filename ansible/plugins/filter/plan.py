@@ -78,8 +78,8 @@ def cluster_errors(nodes: List[Node]) -> Iterator[str]:
                 if other["member"]:
                     yield f"{host} and {other['host']} are in different clusters: check safekit_nodes."
                 continue
-            if other["member"] and name in node["unreachable"]:
-                yield f"{host} cannot reach {name} ({node['unreachable'][name]}): run safekit status there."
+            if other["member"] and name in node["cannot_reach"]:
+                yield f"{host} cannot reach {name} ({node['cannot_reach'][name]}): run safekit status there."
             for lan, address in other["addresses"].items():
                 if node["lans"].get(lan, {}).get(name, "").strip("[]") != str(address).strip("[]"):
                     yield (f"cluster.xml does not give {name} the address {address} on the lan {lan}. Correct"

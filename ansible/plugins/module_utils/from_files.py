@@ -26,7 +26,9 @@ def create(safekit: SafeKit, module: Values) -> None:
             entry = zipfile.ZipInfo(path)
             entry.external_attr = (stat.S_IFREG | (0o755 if path.startswith("bin/") else 0o644)) << 16
             archive.writestr(entry, content)
-    safekit.run("module", "install", "-m", name, safekit.temporary_file(packed.getvalue(), "module.safe"))
+    installed = safekit.installed and name in safekit.query("module", "list")["modules"]
+    if not (installed and are_wanted(signatures(safekit, name), module)):
+        safekit.run("module", "install", "-m", name, safekit.temporary_file(packed.getvalue(), "module.safe"))
     try:
         safekit.run("-H", ",".join(module["nodes"]), "-E", name)
     except Failure:
@@ -36,14 +38,16 @@ def create(safekit: SafeKit, module: Values) -> None:
 
 def update(safekit: SafeKit, module: Values, allow_restart: bool) -> None:
     name = module["name"]
-    require_no_edits(safekit, name)
     wanted = contents(module)
-    stored = {each["name"]: each["signature"] for each in safekit.query("module", "file", "list", "-m", name)["files"]}
+    stored = signatures(safekit, name)
+    interrupted = are_wanted(stored, module) and safekit.query("confdiff", "-m", name)["changed"]
+    if not are_wanted(stored, module):
+        require_no_edits(safekit, name)
     previous = {
         path: read(safekit, name, path) if path in stored else None
         for path in wanted if stored.get(path) != signature(wanted[path])
     }
-    if not previous:
+    if not previous and not interrupted:
         return
     written = []
     try:
@@ -58,6 +62,8 @@ def update(safekit: SafeKit, module: Values, allow_restart: bool) -> None:
             for path in written:
                 replace(safekit, name, path, wanted[path], previous[path])
         raise
+    if interrupted:
+        safekit.report(f"{name}: apply the files that are already on the node")
     for path, content in previous.items():
         safekit.report(f"{name}: {path}", (content or b"").decode(errors="replace"), wanted[path].decode())
 
@@ -70,21 +76,41 @@ def review(safekit: SafeKit, name: str, userconfig: bytes, allow_restart: bool, 
         if not (safekit.check_mode and adds_files):
             raise Failure(f"{name}: {USERCONFIG} is invalid: {findings}")
         safekit.warn(f"{name}: {USERCONFIG} is invalid without the new files, which --check cannot try: {findings}")
+    for place in [impact["validation"], *impact["nodes"]]:
+        for finding in place["findings"]:
+            if finding.get("risk"):
+                raise Failure(f"{name}: this change is likely to cause an outage: {finding['what']}. Correct it,"
+                              f" or edit the files on a node and run: safekit module apply --force -m {name}")
     for node in impact["nodes"]:
-        reasons = node["reasons"] if node["effect"] == "NEEDS_STOP" else []
-        # A checker that fails at once would restart the application without any plan saying so.
-        reasons += [each["what"] for each in node["findings"] if each.get("code") == "CHECKER_DOWN"]
-        if reasons:
-            require_restart(allow_restart, f"{name}: {'; '.join(reasons)}.")
+        reasons = "; ".join(node["reasons"])
+        if node["effect"] in ("REFUSED", "UNKNOWN", "BUSY"):
+            raise Failure(f"{name}: {node['node']} cannot apply the change: {reasons or node['state']}")
+        if node["effect"] == "NEEDS_STOP":
+            require_restart(allow_restart, f"{name}: {reasons}.")
+        for finding in node["findings"]:
+            # The checker's action, if it has one, is in no plan.
+            if finding.get("code") == "CHECKER_DOWN":
+                require_restart(allow_restart, f"{name}: {finding['what']}.")
     if safekit.check_mode:
         return
-    plan = safekit.query("module", "apply", "-m", name, "--dry-run")
+    by_hand = f"To add a replicated directory, first run: safekit module add-directory DIRECTORY -m {name}"
+    try:
+        plan = safekit.query("module", "apply", "-m", name, "--dry-run")
+    except Failure as failure:
+        raise Failure(f"{failure}\n{by_hand}") from failure
     if plan.get("source"):
-        directory = plan["directories"][0]["content"]["path"]
-        raise Failure(f"{name}: the role does not choose whose files to keep in {directory}."
-                      f" First run: safekit module add-directory {directory} -m {name}")
+        raise Failure(f"{name}: the role does not choose whose files to keep. {by_hand}")
     if plan["active"]:
         require_restart(allow_restart, f"{name}: {USERCONFIG} changes.")
+
+
+def signatures(safekit: SafeKit, name: str) -> Dict[str, str]:
+    return {each["name"]: each["signature"] for each in safekit.query("module", "file", "list", "-m", name)["files"]}
+
+
+def are_wanted(stored: Dict[str, str], module: Values) -> bool:
+    """Whether the node has exactly the play's files, as after a run that was interrupted before it applied them."""
+    return stored == {path: signature(content) for path, content in contents(module).items()}
 
 
 def signature(content: Optional[bytes]) -> str:

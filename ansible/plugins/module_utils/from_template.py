@@ -1,6 +1,6 @@
 """Creates a SafeKit module with safekit init, and keeps its answers up to date."""
 
-from typing import List
+from typing import List, Tuple
 
 from .command import Failure, SafeKit, Values, options
 from .permission import require_restart
@@ -30,11 +30,7 @@ def update(safekit: SafeKit, module: Values, allow_restart: bool) -> None:
         command = ["module", "set-vip", module["virtual_ip"], "-m", name]
         plans.append((command, safekit.query(*command, "--dry-run")))
     if module["answers"]:
-        command = ["module", "set-macro", *settings(module["answers"]), "-m", name]
-        try:
-            plans.append((command, safekit.query(*command, "--dry-run")))
-        except Failure as failure:
-            raise Failure(f"{failure}\nAnswers that are not macros belong in initial.answers.") from failure
+        plans.append(plan_answers(safekit, module))
     for command, plan in plans:
         if plan["outcome"] != "UNCHANGED":
             change = f"{name}: {' '.join(plan['changes'])}"
@@ -42,6 +38,20 @@ def update(safekit: SafeKit, module: Values, allow_restart: bool) -> None:
                 require_restart(allow_restart, change)
             safekit.run(*command, "--yes")
             safekit.report(change)
+
+
+def plan_answers(safekit: SafeKit, module: Values) -> Tuple[List[str], Values]:
+    command = ["module", "set-macro", *settings(module["answers"]), "-m", module["name"]]
+    return command, safekit.query(*command, "--dry-run")
+
+
+def check_answers(safekit: SafeKit, module: Values) -> None:
+    """Only warns, because init has accepted them, and has already taken the application from systemd."""
+    if module["answers"]:
+        try:
+            plan_answers(safekit, module)
+        except Failure as failure:
+            safekit.warn(f"Before the next run, move the answers that are not macros to initial.answers: {failure}")
 
 
 def settings(answers: Values) -> List[str]:

@@ -5,7 +5,7 @@ from .command import Failure, SafeKit
 
 def require_restart(allowed: bool, change: str) -> None:
     if not allowed:
-        raise Failure(f"{change} This restarts the application, so it was not applied."
+        raise Failure(f"{change} This can restart the application, so it was not applied."
                       " To allow it, run the play with -e safekit_allow_restart=true")
 
 

@@ -60,6 +60,16 @@ def set_backup(safekit: SafeKit, module: Values) -> None:
         safekit.report(f"{name}: backups", found["before"], found["after"])
 
 
+def require_no_backups(safekit: SafeKit, name: str) -> None:
+    """After the loss of both nodes, backups of an empty application would push the real ones out."""
+    listing = safekit.query("backup", "list", "-m", name)
+    if listing.get("error"):
+        raise Failure(f"{name} was not started, because its repository cannot be read: {listing['error']}")
+    if listing["backups"]:
+        raise Failure(f"{name} was not started, because it is new but its repository already has backups. To restore"
+                      " them, follow rebuilding-a-site.md in the manual. Otherwise, choose another repository.")
+
+
 def bucket_access(section: Values) -> Tuple[List[str], Values]:
     """The options and the environment. An empty key keeps the stored one, and hides any key of the host."""
     bucket = section["bucket"] or {}

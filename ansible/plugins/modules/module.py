@@ -9,7 +9,7 @@ description: Internal to the role safekit.cluster.safekit.
 from ..module_utils import from_files, from_template
 from ..module_utils.command import FLAG, MAPPING, REQUIRED, SECRET, TEXT, TEXTS, Failure, SafeKit, Values, run_module
 from ..module_utils.permission import require_no_edits, require_restart
-from ..module_utils.protection import ARBITER, BACKUP, set_arbiter, set_backup
+from ..module_utils.protection import ARBITER, BACKUP, require_no_backups, set_arbiter, set_backup
 
 INITIAL = dict(
     source=TEXT, allow_restart=FLAG, answers=MAPPING, password=SECRET,
@@ -39,15 +39,21 @@ def set_module(safekit: SafeKit, params: Values) -> None:
         raise Failure(f"{name} is not a {module['mode']}: set its mode to {layout['mode']}.")
     if not is_new:
         copy_to_new_nodes(safekit, module, layout)
-    origin.update(safekit, module, params["allow_restart"])
+        origin.update(safekit, module, params["allow_restart"])
+    elif module["template"]:
+        from_template.check_answers(safekit, module)
     if module["arbiter"]:
         set_arbiter(safekit, module, layout_of(safekit, name))
 
     instances = safekit.query("status", "-m", name)["modules"][0]["nodes"]
-    without_data = {each["node"] for each in instances if each["copy"] == "NEW" and each["state"] in ("STOP", "WAIT")}
-    if is_new or without_data == set(module["nodes"]):
+    replicated = bool(layout.get("replication"))
+    without_data = {
+        each["node"] for each in instances if replicated and each["copy"] == "new" and each["state"] in ("STOP", "WAIT")
+    }
+    first_start = is_new or without_data == set(module["nodes"])
+    if first_start:
         require_restart(may_start, f"{name} has never been started.")
-        start_first_time(safekit, module, replicated=bool(layout.get("replication")))
+        start_first_time(safekit, module, replicated)
     else:
         for each in instances:
             node = each["node"]
@@ -56,7 +62,7 @@ def set_module(safekit: SafeKit, params: Values) -> None:
                              f" the primary, run: safekit -H {node} second -m {name}")
             elif each["state"] == "STOP":
                 safekit.warn(f"{name} stays stopped on {node}. To start it, run: safekit module start -m {name}")
-    if module["backup"]:
+    if module["backup"] and not first_start:
         set_backup(safekit, module)
 
 
@@ -86,6 +92,9 @@ def start_first_time(safekit: SafeKit, module: Values, replicated: bool) -> None
     name, source = module["name"], module["initial"]["source"]
     if replicated and not source:
         raise Failure(f"{name} has never been started: set initial.source to the node whose data is kept.")
+    if module["backup"] and module["backup"]["state"] == "present":
+        set_backup(safekit, module)
+        require_no_backups(safekit, name)
     for finding in safekit.query("healthcheck", "-m", name)["results"]:
         if finding["level"] == "error" and finding.get("code") != "NO_PRIMARY":
             raise Failure(f"{name} was not started: {finding['what']}. Follow the advice of"

@@ -21,7 +21,7 @@ def inspect(safekit: SafeKit, params: Values) -> Values:
             modules=[module["module"] for module in layout["modules"]],
         )
     if node["member"]:
-        node["unreachable"] = safekit.query("cluster", "confinfo")["unreachable"]
+        node["cannot_reach"] = safekit.query("cluster", "confinfo")["unreachable"]
     return node
 
 

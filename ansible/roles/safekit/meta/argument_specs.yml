@@ -1,6 +1,7 @@
 ---
 argument_specs:
-  main:
+  # Not "main", which Ansible would validate by itself, with secrets in some error messages.
+  variables:
     short_description: Install, configure and upgrade a SafeKit cluster
     options:
       safekit_nodes:

@@ -33,15 +33,14 @@
   delegate_to: "{{ __safekit_plan.coordinator }}"
   when: not __safekit_plan.new_cluster
 
-- name: Set up the modules
-  safekit.cluster.module:
-    definition: "{{ safekit_modules[__safekit_index] | combine(item.resolved, recursive=true) }}"
-    allow_restart: "{{ safekit_allow_restart }}"
-  delegate_to: "{{ item.host }}"
+# Unlike a loop on the task itself, this ends at the first module that fails.
+- name: Go through the modules
+  ansible.builtin.include_tasks: module.yml
   loop: "{{ __safekit_plan.modules }}"
   loop_control:
     index_var: __safekit_index
-    label: "{{ item.name }}"
+    loop_var: __safekit_module
+    label: "{{ __safekit_module.name }}"
 
 - name: Set up the web users
   safekit.cluster.web_users:

@@ -1,5 +1,6 @@
 ---
-__safekit_options: "{{ (lookup('file', role_path ~ '/meta/argument_specs.yml') | from_yaml).argument_specs.main.options | list }}"
+__safekit_spec: "{{ (lookup('file', role_path ~ '/meta/argument_specs.yml') | from_yaml).argument_specs.variables.options }}"
+__safekit_options: "{{ __safekit_spec | list }}"
 __safekit_unknown: "{{ query('varnames', '^safekit_') | difference(__safekit_options) }}"
 __safekit_absent: "{{ safekit_nodes | symmetric_difference(ansible_play_batch) }}"
 __safekit_url: "{{ safekit_repository_url.rstrip('/') }}"
