@@ -53,7 +53,7 @@ test_refusals() {
     on node3 systemctl stop safeadmin
     refuses 'systemctl start safeadmin' -e @tests/ansible/services.yml
     on node3 systemctl start safeadmin
-    await well node1
+    await says 'arbiter node3, working' on node1 safekit status
     same_postmaster
 }
 
