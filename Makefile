@@ -114,6 +114,7 @@ formatted:
 	$(NPM_RUN) formatted
 
 lint:
+	packaging/prepare lint
 	$(SIDE_BY_SIDE) -Plint test-compile
 	$(NPM_RUN) typecheck
 	$(NPM_RUN) lint
