@@ -173,7 +173,9 @@ class BackupRunTest {
     @Test
     void a_full_spool_fails_the_backup_and_not_the_pair() {
         beginHangingBackup("--spool 30");
-        primary.sh("head -c 80M /dev/zero >replicated/large && rm replicated/large").orThrow();
+        // Each write waits for the secondary, so use few large ones.
+        primary.sh("dd if=/dev/zero of=replicated/large bs=1M count=80").orThrow();
+        primary.sh("rm replicated/large").orThrow();
         isAborted("limit of 30 MiB");
         rolesAreUnchanged();
     }
