@@ -12,7 +12,7 @@ for file in tests/applications/scenarios/*.sh; do
 done
 password="it's a \"\$secret\\ é"
 # shellcheck disable=SC2034 # for containers.sh: libvirt and Docker must not tune the machine's kernel
-writable=network TRIAL_NSPAWN_OPTIONS="--bind=$work/cloud:/cloud --bind-ro=/sys/fs/ext4"
+writable=network TRIAL_NSPAWN_OPTIONS="--bind=$work/cloud:/cloud --bind=$work/routes:/run/routes --bind-ro=/sys/fs/ext4"
 helpers=()
 
 # A test that needs other packages than the catalog's sets host_packages.
@@ -25,7 +25,7 @@ root_file_system() {
 # Applications are as their packages leave them, but start only where a scenario enables them.
 open_pair() { # package
     local each root number
-    mkdir -p "$work/cloud"
+    mkdir -p "$work/cloud" "$work/routes"
     make_hosts "" "$1"
     for each in node1 node2; do
         root=$work/$each

@@ -16,9 +16,9 @@ start_router() { # address
     both sed -i "/^ExecStart=/a ExecStartPost=ip route replace 192.0.2.0/24 via 10.1.0.254" /etc/systemd/system/address.service
     both ip route replace 192.0.2.0/24 via 10.1.0.254
     outside sysctl -q net.ipv4.ip_forward=1 net.ipv4.conf.{all,br0}.send_redirects=0
-    echo 9 >"$work/cloud/$1"
+    echo 9 >"$work/routes/$1"
     while sleep 1 && [ -d "$work" ]; do
-        ip -n "$net" route replace "$1" via "10.1.0.$(<"$work/cloud/$1")" || continue
+        ip -n "$net" route replace "$1" via "10.1.0.$(<"$work/routes/$1")" || continue
     done >"$work/router.log" 2>&1 &
     helpers+=($!)
 }
@@ -56,9 +56,9 @@ route_returns() { # scenario, address
     paired "$1"
     logged stop.log on "$secondary" safekit stop -m "$1"
     reaches "$primary" "$1" 'ALONE Ready'
-    echo "${secondary#node}" >"$work/cloud/$2"
+    echo "${secondary#node}" >"$work/routes/$2"
     logged start.log on "$secondary" safekit start -m "$1"
-    await 200 grep -x "${primary#node}" "$work/cloud/$2"
+    await 200 grep -x "${primary#node}" "$work/routes/$2"
 }
 aws_faults() { route_returns aws 192.0.2.1; }
 hetzner_faults() { route_returns hetzner 192.0.2.2; }
