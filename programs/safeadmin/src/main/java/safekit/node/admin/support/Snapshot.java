@@ -21,8 +21,11 @@ import safekit.node.local.MessageChannel;
 
 /** Collects the parts of all nodes at the same time, and packs them into one zip file. */
 final class Snapshot {
-    /** Leaves time to pack and write the file within 30 seconds. */
-    private static final Duration TO_COLLECT = Duration.ofSeconds(24);
+    /**
+     * Each step that can hang has a shorter limit of its own. Only an overloaded node needs this
+     * long, and then its part is worth waiting for.
+     */
+    private static final Duration FOR_THIS_NODE = Duration.ofSeconds(60);
 
     private static final Duration TO_READ = Duration.ofSeconds(10);
     private static final Duration TO_SAVE = Duration.ofSeconds(3);
@@ -57,12 +60,16 @@ final class Snapshot {
      * Fails only if no node delivers anything.
      *
      * @param selection names nodes as {@code -H} does; null for all
+     * @param forOtherNodes how long to wait for their parts
      */
-    Result collect(@Nullable String selection) throws IOException, CommandFailed {
-        TimeLimit deadline = TimeLimit.after(TO_COLLECT);
+    Result collect(@Nullable String selection, Duration forOtherNodes)
+            throws IOException, CommandFailed {
+        TimeLimit local = TimeLimit.after(FOR_THIS_NODE);
+        TimeLimit remote = TimeLimit.after(forOtherNodes);
         Nodes nodes = nodes();
         var parts = new LinkedHashMap<String, TimeLimit.Pending<Result>>();
         for (String node : nodes.select(selection)) {
+            TimeLimit deadline = node.equals(nodes.own()) ? local : remote;
             parts.put(node, deadline.start(() -> withinLimit(part(nodes, node))));
         }
         var archive = new Archive();
@@ -81,12 +88,22 @@ final class Snapshot {
             }
         }
         if (failures.size() == parts.size()) {
-            throw failures.getOrDefault(nodes.own(), failures.firstEntry().getValue());
+            throw nothingCollected(
+                    failures.getOrDefault(nodes.own(), failures.firstEntry().getValue()));
         }
         for (Map.Entry<String, String> each : missing.entrySet()) {
             archive.add(directory(each.getKey()) + DumpFiles.MISSING, each.getValue());
         }
         return new Result(archive.finish(), warnings);
+    }
+
+    private static CommandFailed nothingCollected(CommandFailed cause) {
+        if (cause.problem().code() != Code.TIMEOUT) {
+            return cause;
+        }
+        return new CommandFailed(Code.TIMEOUT, "no node has delivered its part of the snapshot")
+                .because(cause.sentence())
+                .advise("look for a high load or a stalled disk with %s", "vmstat 1 5");
     }
 
     private String directory(String node) {
@@ -110,7 +127,9 @@ final class Snapshot {
 
     private Result part(Nodes nodes, String node) throws IOException, CommandFailed {
         if (node.equals(nodes.own())) {
-            return ofThisNode(new Modules(home).required(module), scratch, keepDump);
+            ModuleHome installed =
+                    TimeLimit.after(TO_READ).run(() -> new Modules(home).required(module));
+            return ofThisNode(installed, scratch, keepDump);
         }
         Arguments<?> request =
                 SupportOperations.NODE_SNAPSHOT

@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +87,21 @@ class DumpTest {
                 .filteredOn(text -> !text.startsWith("<var"))
                 .containsExactly("echo 2", "echo 3", "echo 4");
         assertThat(read.redactor().mask("draft-secret")).isEqualTo("********");
+    }
+
+    @Test
+    void a_snapshot_keeps_the_local_part_after_the_time_for_other_nodes_is_up()
+            throws IOException, CommandFailed {
+        Files.writeString(module.userVar().resolve("id"), "1\n");
+
+        Snapshot.Result snapshot =
+                new Snapshot(module.home(), "db", directory, false).collect(null, Duration.ZERO);
+
+        Path file = Files.write(directory.resolve("snapshot.zip"), snapshot.zip());
+        try (var zip = FileSystems.newFileSystem(file);
+                var entries = Files.walk(zip.getPath("/"))) {
+            assertThat(entries).anyMatch(entry -> entry.endsWith("conf/edited/userconfig.xml"));
+        }
     }
 
     @Test
