@@ -29,7 +29,8 @@ test('a light module of another node is started', async ({ page }) => {
   await shows(page, node2, 'UP Ready', 'reports');
   expect(await node2.state('reports')).toBe('UP Ready');
   await verdictIs(page, 'All is well.');
-  expect(await alarms()).toEqual([]);
+  // The module is unprotected until its first start, but the start itself raises no alarm.
+  expect(await alarms()).toEqual([expect.stringContaining('NEVER_STARTED')]);
   await review(page, 'monitoring-light');
 });
 
