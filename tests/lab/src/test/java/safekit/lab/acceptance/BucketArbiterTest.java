@@ -197,7 +197,7 @@ class BucketArbiterTest extends WithArbiter {
     void tls_trusts_the_cas_of_the_system() {
         String certificate =
                 store.sh(
-                                "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=store -addext subjectAltName=DNS:store.test -keyout store.key -out store.pem && sync -f . && cat store.pem")
+                                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=store -addext subjectAltName=DNS:store.test -keyout store.key -out store.pem && sync -f . && cat store.pem")
                         .orThrow()
                         .out();
         store.restart();
