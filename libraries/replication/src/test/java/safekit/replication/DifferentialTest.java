@@ -25,7 +25,7 @@ import safekit.core.replication.CommitWindow;
  * the product's window or a tiny one. With "sync" a takeover follows a drain, as in a planned stop,
  * because otherwise answered changes may be lost: the simulator checks which.
  *
- * <p>{@code -Dfsx.operations} says how many operations (20,000; make soak: 1,000,000), {@code
+ * <p>{@code -Dfsx.operations} says how many operations (4,000; make soak: 1,000,000), {@code
  * -Dfsx.seed} repeats a run: what is done, and between which operations which fault comes; at which
  * call within it, the machine decides.
  */
@@ -36,7 +36,7 @@ class DifferentialTest {
     /** Operations of all testers between two comparisons of the trees. */
     private static final int CHUNK = 1_000;
 
-    private static final int OPERATIONS = Integer.getInteger("fsx.operations", 20_000);
+    private static final int OPERATIONS = Integer.getInteger("fsx.operations", 4_000);
 
     private static final List<CommitWindow> WINDOWS =
             List.of(

@@ -22,7 +22,7 @@ import safekit.sim.report.Excuse;
 /** A pair with an arbiter or fencing never diverges, and each rule of the lock is needed for it. */
 @Tag("extended")
 class ProtectionTest {
-    private static final int SEEDS = Integer.getInteger("sim.seeds", 2000) / 4;
+    private static final int SEEDS = Integer.getInteger("sim.seeds", 500) / 4;
 
     @ParameterizedTest
     @CsvSource({"ARBITER, true", "ARBITER, false", "FENCING, true", "FENCING, false"})

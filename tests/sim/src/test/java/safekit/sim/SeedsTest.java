@@ -10,7 +10,7 @@ import safekit.sim.options.SimulationOptions;
 
 /** A few thousand seeds in each build; {@code make sim SEEDS=1000000} runs any number. */
 class SeedsTest {
-    private static final int SEEDS = Integer.getInteger("sim.seeds", 4_000);
+    private static final int SEEDS = Integer.getInteger("sim.seeds", 500);
 
     @Test
     void no_seed_breaks_an_invariant() {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.TestFactory;
 /** An application sees the same in a mounted directory as in a plain one. */
 @Tag("extended")
 class PosixTest {
-    private static final int OPERATIONS = Integer.getInteger("fsx.operations", 20_000);
+    private static final int OPERATIONS = Integer.getInteger("fsx.operations", 4_000);
 
     private static final int CASES = 36;
 

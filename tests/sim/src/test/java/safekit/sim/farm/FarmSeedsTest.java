@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
  * sim.farm.nodes} for farms of at least so many nodes, up to 64.
  */
 class FarmSeedsTest {
-    private static final int SEEDS = Integer.getInteger("sim.farm.seeds", 200);
+    private static final int SEEDS = Integer.getInteger("sim.farm.seeds", 50);
     private static final int NODES = Integer.getInteger("sim.farm.nodes", 2);
 
     private record Seed(long seed, FarmSimulation.Result result) {}

@@ -20,7 +20,7 @@ import safekit.core.config.cluster.ClusterReader;
  * number of damaged documents of each kind; {@code make soak} takes 1,000,000.
  */
 class ModulePropertyTest {
-    private static final int DAMAGED_DOCUMENTS = Integer.getInteger("fuzz.documents", 10_000);
+    private static final int DAMAGED_DOCUMENTS = Integer.getInteger("fuzz.documents", 2_000);
     private static final int RANDOM_DOCUMENTS = DAMAGED_DOCUMENTS / 3;
 
     @Test

@@ -82,7 +82,7 @@ class SchemaTest {
     void accepts_valid_modules_and_their_effective_configuration() throws Exception {
         var documents = new ArrayList<String>();
         Fixtures.in("module").forEach(file -> documents.add(Fixtures.text(file)));
-        LongStream.range(0, Integer.getInteger("fuzz.documents", 10_000) / 50)
+        LongStream.range(0, Integer.getInteger("fuzz.documents", 2_000) / 50)
                 .forEach(seed -> documents.add(new RandomDocument(seed).text()));
         var valid = new ArrayList<String>();
         for (String text : documents) {

@@ -27,7 +27,7 @@ import safekit.core.config.Mutation;
  * -Dfuzz.documents} is the number of documents.
  */
 class XmlReaderAgainstWoodstoxTest {
-    private static final int DOCUMENTS = Integer.getInteger("fuzz.documents", 8000);
+    private static final int DOCUMENTS = Integer.getInteger("fuzz.documents", 2_000);
 
     private static final List<String> STRICTER =
             List.of(

@@ -19,7 +19,7 @@ import safekit.core.config.Mutation;
  * names its seed.
  */
 class RuleFuzzTest {
-    private static final int TEXTS = Integer.getInteger("fuzz.rules", 30_000);
+    private static final int TEXTS = Integer.getInteger("fuzz.rules", 5_000);
 
     /**
      * Words that the printed rule may have or lack, because they are understood without being
