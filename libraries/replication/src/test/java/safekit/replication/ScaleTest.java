@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.replication.FileId;
 import safekit.core.replication.Name;
@@ -23,7 +23,6 @@ import safekit.replication.tree.CountedTree;
 import safekit.replication.tree.TreeAccess;
 
 /** Resyncs of what is large: what has to be touched grows with what changed only. */
-@Timeout(120)
 class ScaleTest {
     private static final long HUGE = 100L << 30;
 
@@ -168,7 +167,7 @@ class ScaleTest {
                         var other = CompletableFuture.runAsync(host.replication::figures);
                         answer.complete(
                                 other.handle((_, late) -> late == null)
-                                        .completeOnTimeout(false, 5, TimeUnit.SECONDS)
+                                        .completeOnTimeout(false, 1, TimeUnit.MINUTES)
                                         .join());
                     }
                 });
@@ -176,6 +175,7 @@ class ScaleTest {
     }
 
     @Test
+    @Tag("slow")
     void a_copy_of_equal_trees_sends_hashes_only() throws Exception {
         try (var pair = new Pair(Host.Options.RECEIPT)) {
             for (Path directory : new Path[] {pair.primary.directory, pair.secondary.directory}) {

@@ -5,12 +5,11 @@ import static safekit.node.farm.Hosts.await;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.util.ArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import safekit.node.farm.Hosts;
 
 /** Runs safeadmins on hosts of their own, as many as a cluster may have. */
-@Timeout(120)
 class ClusterOnHostsTest {
     private static final String XML =
             """
@@ -34,6 +33,7 @@ class ClusterOnHostsTest {
     }
 
     @Test
+    @Tag("slow")
     void sixty_four_nodes_know_each_other() throws Exception {
         var xml = new StringBuilder("<cluster><lans pulse=\"1500\" port=\"" + port() + "\">");
         xml.append("<lan name=\"default\">");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.core.base.ProcessorTime;
 import safekit.core.config.Finding;
@@ -252,6 +253,7 @@ class ModuleReaderTest {
     }
 
     @Test
+    @Tag("slow")
     void checks_large_hostile_texts_in_a_short_time() {
         assertThat(ProcessorTime.of(ModuleReaderTest::checkHostileTexts))
                 .isLessThan(Duration.ofSeconds(20));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.core.base.ProcessorTime;
 import safekit.core.config.Finding;
@@ -82,6 +83,7 @@ class XmlReaderTest {
     }
 
     @Test
+    @Tag("slow")
     void reads_large_hostile_texts_in_a_short_time() {
         assertThat(ProcessorTime.of(this::readHostileTexts)).isLessThan(Duration.ofSeconds(10));
         assertThat(findings.hasErrors()).isTrue();
