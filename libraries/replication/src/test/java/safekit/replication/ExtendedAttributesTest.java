@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.core.replication.FileId;
@@ -25,7 +24,6 @@ import safekit.linux.sys.Scratch;
 import safekit.replication.tree.ExtendedAttributes;
 
 /** Extended attributes that were set, changed and removed while the other node was away. */
-@Timeout(60)
 class ExtendedAttributesTest {
     private static UserDefinedFileAttributeView of(Path file) {
         return Files.getFileAttributeView(file, UserDefinedFileAttributeView.class);

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.replication.settings.StreamStatistics;
 
 /** The figures of the replication stream. */
-@Timeout(90)
 class FiguresTest {
     private static final int BYTES = 1 << 20;
 

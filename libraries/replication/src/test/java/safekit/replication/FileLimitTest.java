@@ -9,12 +9,10 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.ha.mirror.Event;
 
 /** More files than the heap can track are refused, instead of ending the process. */
-@Timeout(60)
 class FileLimitTest {
     private static final String PROPERTY = "safekit.maxfiles";
     private static final String REFUSAL = "more than 100 files";

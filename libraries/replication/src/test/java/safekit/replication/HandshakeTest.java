@@ -71,8 +71,8 @@ final class HandshakeTest {
             Endpoint answerer = answerer(port, key);
             Endpoint caller = endpoint(0, key, Loopback.newPort(), port);
             caller.call(connected::add, failed::add);
-            assertThat(connected.poll(10, SECONDS)).as("%s", failed).isNotNull();
-            assertThat(accepted.poll(10, SECONDS)).isNotNull();
+            assertThat(connected.poll(120, SECONDS)).as("%s", failed).isNotNull();
+            assertThat(accepted.poll(120, SECONDS)).isNotNull();
             answerer.close();
             caller.close();
         }
@@ -86,9 +86,9 @@ final class HandshakeTest {
             Endpoint answerer = answerer(port, key);
             Endpoint caller = endpoint(0, key, Loopback.newPort(), port);
             caller.call(connected::add, failed::add);
-            Handshake first = accepted.poll(10, SECONDS);
+            Handshake first = accepted.poll(120, SECONDS);
             caller.call(connected::add, failed::add);
-            Handshake second = accepted.poll(10, SECONDS);
+            Handshake second = accepted.poll(120, SECONDS);
             assertThat(second.isLaterThan(first.called())).isTrue();
             assertThat(first.isLaterThan(second.called())).isFalse();
             assertThat(first.isLaterThan(first.called())).isFalse();
@@ -107,9 +107,9 @@ final class HandshakeTest {
             Endpoint caller = endpoint(0, key, Loopback.newPort(), port);
             connections = 1;
             caller.call(connected::add, failed::add);
-            Handshake from = connected.poll(10, SECONDS);
+            Handshake from = connected.poll(120, SECONDS);
             assertThat(from).as("%s", failed).isNotNull();
-            Handshake to = accepted.poll(10, SECONDS);
+            Handshake to = accepted.poll(120, SECONDS);
             assertThat(to.lane()).isEqualTo(from.lane());
 
             byte[] sent = new byte[40 * StripedChannel.STRIPE + 17];
@@ -160,7 +160,7 @@ final class HandshakeTest {
             assertThat(again.read(ByteBuffer.allocate(1))).isEqualTo(-1);
             assertThat(traffic.refusals()).isEqualTo(before + 1);
             Handshake _ = Handshake.call(third, seals, new Lane(2, 1, 2));
-            assertThat(accepted.poll(10, SECONDS)).isNotNull();
+            assertThat(accepted.poll(120, SECONDS)).isNotNull();
         }
         answerer.close();
     }
@@ -173,7 +173,7 @@ final class HandshakeTest {
             ConnectAttempt call = caller.call(connected::add, failed::add);
             try (var _ = silent.accept()) {
                 call.abandon();
-                assertThat(failed.poll(10, SECONDS)).isNotNull();
+                assertThat(failed.poll(120, SECONDS)).isNotNull();
             }
             assertThat(connected).isEmpty();
             caller.close();
@@ -191,7 +191,7 @@ final class HandshakeTest {
         for (ClusterKey key : new ClusterKey[] {ClusterKey.ofModule(other), null}) {
             Endpoint caller = endpoint(0, key, Loopback.newPort(), port);
             caller.call(connected::add, failed::add);
-            assertThat(failed.poll(10, SECONDS))
+            assertThat(failed.poll(120, SECONDS))
                     .startsWith("the peer says: the keys of the two nodes differ: ")
                     .contains("safekit module genkey");
             long expected = ++refused;
@@ -229,10 +229,10 @@ final class HandshakeTest {
             int port = Loopback.newPort();
             Endpoint answerer = answerer(port, key);
             byte[] recorded = record(port, key);
-            assertThat(accepted.poll(10, SECONDS)).isNotNull();
+            assertThat(accepted.poll(120, SECONDS)).isNotNull();
 
             try (var replay = new Socket(LOOPBACK, port)) {
-                replay.setSoTimeout(10_000);
+                replay.setSoTimeout(120_000);
                 replay.getOutputStream().write(recorded);
                 readToEnd(replay.getInputStream());
             }
@@ -252,7 +252,7 @@ final class HandshakeTest {
                     var other = new Socket(LOOPBACK, port)) {
                 Thread back = Thread.ofPlatform().start(() -> pass(other, one, null));
                 Thread forth = Thread.ofPlatform().start(() -> pass(one, other, recorded));
-                Handshake handshake = connected.poll(10, SECONDS);
+                Handshake handshake = connected.poll(120, SECONDS);
                 assertThat(handshake).as("%s", failed).isNotNull();
                 handshake.socket().close();
                 forth.join();

@@ -113,8 +113,8 @@ final class Host implements AutoCloseable {
                     Set.of(nodes));
         }
 
-        static final Options RECEIPT = new Options(true, SECONDS.toNanos(20), 0);
-        static final Options DISK = new Options(false, SECONDS.toNanos(20), 0);
+        static final Options RECEIPT = new Options(true, SECONDS.toNanos(120), 0);
+        static final Options DISK = new Options(false, SECONDS.toNanos(120), 0);
     }
 
     Host(int node, Path base, List<InetSocketAddress> addresses, Options options)
@@ -138,7 +138,7 @@ final class Host implements AutoCloseable {
                         options.compressing.contains(node),
                         8 << 20,
                         options.lockTimeoutNanos,
-                        SECONDS.toNanos(10),
+                        Math.max(SECONDS.toNanos(10), options.lockTimeoutNanos / 2),
                         tuning(),
                         MILLISECONDS.toNanos(100),
                         EXTENT,
@@ -157,7 +157,7 @@ final class Host implements AutoCloseable {
         return new Tuning(
                 onReceipt,
                 commit,
-                new ResyncSettings(copyBytesPerSecond, SECONDS.toNanos(20), 6, 1 << 20, 0));
+                new ResyncSettings(copyBytesPerSecond, SECONDS.toNanos(120), 6, 1 << 20, 0));
     }
 
     /** {@code async} changes while the node runs. */

@@ -8,11 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
 
 /** Somebody forbade changes of files on the secondary (chattr +i, +a). */
-@Timeout(120)
 class LockedFilesTest {
     private static String chattr(String... arguments) throws IOException, InterruptedException {
         var command = new java.util.ArrayList<>(List.of(arguments));

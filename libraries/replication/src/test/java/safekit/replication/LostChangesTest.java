@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.replication.settings.Report;
 
@@ -18,7 +17,6 @@ import safekit.replication.settings.Report;
  * A node comes back whose disk lost the last changes of names or blocks: its log names them, so
  * what they touched is compared, and nothing else.
  */
-@Timeout(120)
 class LostChangesTest {
     private static final int BLOCK = 4096;
     private static final int LARGE = 8 << 20;

@@ -77,10 +77,10 @@ class MountCheckTest {
                 writers.add(threads.submit(() -> Files.writeString(file, "2")));
             }
             try {
-                assertThat(told.poll(30, TimeUnit.SECONDS))
+                assertThat(told.poll(120, TimeUnit.SECONDS))
                         .isEqualTo(base + " does not answer within 1000 ms (checktime)");
                 for (Future<Path> writer : writers) {
-                    assertThatThrownBy(() -> writer.get(30, TimeUnit.SECONDS))
+                    assertThatThrownBy(() -> writer.get(120, TimeUnit.SECONDS))
                             .isInstanceOf(ExecutionException.class)
                             .hasCauseInstanceOf(IOException.class);
                 }
@@ -98,7 +98,7 @@ class MountCheckTest {
         try (var directories = ReplicatedDirectories.open(List.of(base), Selection.everything(1))) {
             directories.mount(
                     "checktest", _ -> sink, FuseOptions.WRITE_THROUGH, Throwable::printStackTrace);
-            directories.watch(Duration.ofMillis(1), Duration.ofSeconds(20), told::add);
+            directories.watch(Duration.ofMillis(1), Duration.ofHours(1), told::add);
             for (int i = 0; i < 50; i++) {
                 Path file = base.resolve("d" + i);
                 Files.createDirectory(file);

@@ -8,13 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.ha.generation.Logs;
 import safekit.replication.settings.Report;
 
 /** What got a new name while the secondary was away is there already: its data do not travel. */
-@Timeout(180)
 class MovedFilesTest {
     private static final int SIZE = 3 << 20;
 

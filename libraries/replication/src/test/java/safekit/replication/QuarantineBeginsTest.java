@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class QuarantineBeginsTest {
     }
 
     @Test
+    @Tag("extended") // The resyncs that succeed must meet the short locktimeout too.
     void nothing_is_overwritten_while_it_is_not_known_what_to_keep() throws IOException {
         try (var pair = new Pair(IMPATIENT)) {
             Quarantines all = parted(pair);

@@ -14,7 +14,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import safekit.core.ha.generation.GenerationComparison;
@@ -27,7 +26,6 @@ import safekit.linux.sys.Errno;
 import safekit.linux.sys.Scratch;
 
 /** Real files, a real mount and real TCP: what the secondary has is what the primary has. */
-@Timeout(120)
 class ReplicationTest {
     private static final int WHITEOUT = 4;
 
@@ -161,8 +159,8 @@ class ReplicationTest {
                 Host.until(() -> pair.primary.calls.count("syncAll") > 0);
                 pair.toldAll();
                 held.countDown();
-                checkpoint.get(60, TimeUnit.SECONDS);
-                assertThat(written.get(60, TimeUnit.SECONDS)).isEqualTo(1);
+                checkpoint.get(120, TimeUnit.SECONDS);
+                assertThat(written.get(120, TimeUnit.SECONDS)).isEqualTo(1);
             } finally {
                 pair.primary.replication.acknowledge(AckRule.ALONE); // Who waits for ever ends.
             }

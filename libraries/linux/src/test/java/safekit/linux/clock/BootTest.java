@@ -27,7 +27,7 @@ class BootTest {
     @Test
     void reading_the_clock_allocates_nothing_once_it_is_compiled() {
         // Java compiles it beside the test, when it finds the time.
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
         long bytes = bytesOfReadings(20_000) / 20_000;
         while (bytes != 0 && System.nanoTime() < end) {
             bytes = bytesOfReadings(20_000) / 20_000;

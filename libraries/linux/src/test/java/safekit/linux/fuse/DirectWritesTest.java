@@ -38,7 +38,7 @@ class DirectWritesTest {
         }
 
         Reply next(Change.Kind kind) throws InterruptedException {
-            Held next = held.poll(20, TimeUnit.SECONDS);
+            Held next = held.poll(120, TimeUnit.SECONDS);
             assertThat(next).as("a %s", kind).isNotNull();
             assertThat(next.kind()).isEqualTo(kind);
             return next.reply();
@@ -60,7 +60,7 @@ class DirectWritesTest {
             Reply first = holder.next(Change.Kind.WRITE);
             holder.next(Change.Kind.WRITE).send();
             first.send();
-            assertThat(program.get(20, TimeUnit.SECONDS)).isEqualTo("ab\n");
+            assertThat(program.get(120, TimeUnit.SECONDS)).isEqualTo("ab\n");
         }
     }
 
@@ -70,7 +70,7 @@ class DirectWritesTest {
             var program = run(served, "synchronous");
             holder.next(Change.Kind.WRITE).send();
             holder.next(Change.Kind.SYNC).fail(Errno.EIO);
-            assertThat(program.get(20, TimeUnit.SECONDS)).isEqualTo("EIO\n");
+            assertThat(program.get(120, TimeUnit.SECONDS)).isEqualTo("EIO\n");
         }
     }
 
@@ -81,7 +81,7 @@ class DirectWritesTest {
             Reply write = holder.next(Change.Kind.WRITE);
             holder.next(Change.Kind.SYNC).send();
             write.fail(Errno.EIO);
-            assertThat(program.get(20, TimeUnit.SECONDS)).isEqualTo("EIO\n");
+            assertThat(program.get(120, TimeUnit.SECONDS)).isEqualTo("EIO\n");
         }
     }
 

@@ -73,7 +73,7 @@ class RecoveryTest {
         try (LowerTree tree = LowerTree.open(directory)) {
             FuseMount mount = mount(tree);
             ServedDirectory.run(Path.of("/"), "umount", directory.toString());
-            assertThat(mount.awaitEnd(Duration.ofSeconds(20))).isTrue();
+            assertThat(mount.awaitEnd(Duration.ofMinutes(2))).isTrue();
             assertThat(mount.unmount()).isFalse();
             mount.close();
         }

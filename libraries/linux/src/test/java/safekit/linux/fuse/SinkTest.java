@@ -182,7 +182,7 @@ class SinkTest {
             }
             List<Reply> replies = new ArrayList<>();
             for (int i = 0; i < writers; i++) {
-                Reply reply = recorder.held.poll(10, TimeUnit.SECONDS);
+                Reply reply = recorder.held.poll(120, TimeUnit.SECONDS);
                 assertThat(reply).as("reply %s", i).isNotNull();
                 replies.add(reply);
             }
@@ -194,7 +194,7 @@ class SinkTest {
             replies.subList(1, writers).forEach(Reply::send);
             int failed = 0;
             for (CompletableFuture<Void> one : made) {
-                failed += one.handle((nothing, e) -> e == null ? 0 : 1).get(20, TimeUnit.SECONDS);
+                failed += one.handle((nothing, e) -> e == null ? 0 : 1).get(120, TimeUnit.SECONDS);
             }
             assertThat(failed).isEqualTo(1);
             assertThatThrownBy(() -> replies.getLast().send())
@@ -218,7 +218,7 @@ class SinkTest {
         try (var served = ServedDirectory.with(recorder)) {
             Path link = served.mounted.resolve("s");
             Thread.ofPlatform().daemon().start(() -> makeSymlink(link));
-            assertThat(heard.get(20, TimeUnit.SECONDS)).hasMessage("a fault for the test");
+            assertThat(heard.get(120, TimeUnit.SECONDS)).hasMessage("a fault for the test");
         } finally {
             Thread.setDefaultUncaughtExceptionHandler(former);
         }

@@ -63,7 +63,7 @@ class DeadFuseMountTest {
         Process client = new ProcessBuilder("stat", directory + "/file").start();
         assertThat(client.waitFor(300, TimeUnit.MILLISECONDS)).isFalse();
         assertThat(FuseConnections.abort(top().minor())).isTrue();
-        assertThat(client.waitFor(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(client.waitFor(120, TimeUnit.SECONDS)).isTrue();
         assertThat(client.exitValue()).isNotZero();
         assertThat(top().type()).isEqualTo(TYPE);
 

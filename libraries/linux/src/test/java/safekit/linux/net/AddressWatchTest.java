@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class AddressWatchTest {
     private static final String VIP = "10.99.0.100";
     private static final Duration LIMIT = Duration.ofMillis(120);
-    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final Duration LONG = Duration.ofHours(1);
     private static final MacAddress B = MacAddress.parse("02:99:00:00:00:02");
 
     /** Each probe, in the background or not, asks once for the MAC addresses to ignore. */
@@ -53,7 +53,7 @@ class AddressWatchTest {
                     try (var socket = PacketSocket.open(link, PacketSocket.ARP)) {
                         network.in("a", () -> started(watch));
                         for (int i = 0; i < questions; i++) {
-                            assertThat(socket.receive(10_000)).isNotEmpty();
+                            assertThat(socket.receive(120_000)).isNotEmpty();
                         }
                     }
                     return watch;

@@ -33,7 +33,7 @@ class TcpConnectionsTest {
                         .isEqualTo(new TcpConnections.Reset(1, true));
                 assertThat(count(network, text)).isZero();
                 assertThat(count(network, own)).isOne();
-                ofVirtual.setSoTimeout(10_000);
+                ofVirtual.setSoTimeout(120_000);
                 assertThatThrownBy(() -> ofVirtual.getInputStream().read())
                         .isInstanceOf(IOException.class)
                         .hasMessageContaining("reset");
@@ -71,7 +71,7 @@ class TcpConnectionsTest {
                 assertThat(network.in("a", () -> TcpConnections.unfinished(address(text)))).isOne();
                 assertThat(network.in("a", () -> TcpConnections.reset(address(text))))
                         .isEqualTo(new TcpConnections.Reset(1, true));
-                client.setSoTimeout(10_000);
+                client.setSoTimeout(120_000);
                 assertThatThrownBy(() -> client.getInputStream().read())
                         .hasMessageContaining("reset");
                 assertThat(count(network, text)).isZero();

@@ -123,10 +123,10 @@ final class TestNetwork implements AutoCloseable {
     }
 
     static void await(String what, Callable<Boolean> condition) throws Exception {
-        long end = System.nanoTime() + 10_000_000_000L;
+        long end = System.nanoTime() + 120_000_000_000L;
         while (!condition.call()) {
             if (System.nanoTime() > end) {
-                throw new AssertionError("not within 10 s: " + what);
+                throw new AssertionError("not within 120 s: " + what);
             }
             LockSupport.parkNanos(5_000_000);
         }

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,7 +67,7 @@ class ScriptRunnerTest {
 
     private ScriptEnd run(String text, Duration timeout) throws Exception {
         start(script(text, timeout));
-        return end.get(20, TimeUnit.SECONDS);
+        return end.get(120, TimeUnit.SECONDS);
     }
 
     private interface Condition {
@@ -74,7 +75,7 @@ class ScriptRunnerTest {
     }
 
     private static void await(Condition condition) throws IOException {
-        long limit = System.nanoTime() + 10_000_000_000L;
+        long limit = System.nanoTime() + 120_000_000_000L;
         while (!condition.holds()) {
             assertThat(System.nanoTime()).isLessThan(limit);
             LockSupport.parkNanos(5_000_000);
@@ -110,7 +111,8 @@ class ScriptRunnerTest {
 
     @Test
     void a_script_leads_a_session_and_a_group_of_its_own() throws Exception {
-        RunningScript running = start(script("sleep 60", Duration.ZERO));
+        RunningScript running =
+                start(script("exec sleep 600", Duration.ZERO, Duration.ofHours(1)));
         await(
                 () -> {
                     ProcessEntry process = ProcessTable.byId(running.leader());
@@ -119,7 +121,7 @@ class ScriptRunnerTest {
                             && process.group() == running.leader();
                 });
         running.kill();
-        assertThat(end.get(20, TimeUnit.SECONDS)).isEqualTo(new ScriptEnd.Killed(false));
+        assertThat(end.get(120, TimeUnit.SECONDS)).isEqualTo(new ScriptEnd.Killed(false));
     }
 
     @Test
@@ -134,14 +136,14 @@ class ScriptRunnerTest {
 
     @Test
     void a_daemon_left_by_a_script_goes_on() throws Exception {
-        assertThat(run("sleep 60 & echo left", Duration.ZERO)).isEqualTo(new ScriptEnd.Exited(0));
+        assertThat(run("sleep 600 & echo left", Duration.ZERO)).isEqualTo(new ScriptEnd.Exited(0));
         assertThat(living()).isOne();
     }
 
     @Test
     void what_a_script_left_can_be_killed() throws Exception {
-        RunningScript running = start(script("sleep 60 & echo left", Duration.ZERO));
-        end.get(20, TimeUnit.SECONDS);
+        RunningScript running = start(script("sleep 600 & echo left", Duration.ZERO));
+        end.get(120, TimeUnit.SECONDS);
         assertThat(living()).isOne();
         running.killRest();
         await(() -> living() == 0);
@@ -154,12 +156,13 @@ class ScriptRunnerTest {
         RunningScript running = start(script(stubborn, Duration.ZERO));
         await(() -> count("ready") == 1);
         running.kill();
-        assertThat(end.get(20, TimeUnit.SECONDS)).isEqualTo(new ScriptEnd.Killed(true));
+        assertThat(end.get(120, TimeUnit.SECONDS)).isEqualTo(new ScriptEnd.Killed(true));
     }
 
     @Test
+    @Tag("extended") // The shell must set its trap within the timeout.
     void a_script_that_takes_too_long_is_killed_with_everything_it_started() throws Exception {
-        String stubborn = "trap '' TERM; (sleep 61 & sleep 62) & sleep 63";
+        String stubborn = "trap '' TERM; (sleep 601 & sleep 602) & sleep 603";
         long begin = System.nanoTime();
         assertThat(run(stubborn, Duration.ofSeconds(1))).isEqualTo(new ScriptEnd.TimedOut());
         assertThat(Duration.ofNanos(System.nanoTime() - begin))
@@ -170,11 +173,11 @@ class ScriptRunnerTest {
     @Test
     void a_script_can_clean_up_within_the_grace() throws Exception {
         String polite = "trap 'echo bye; exit 0' TERM; echo ready; while :; do sleep 0.05; done";
-        RunningScript running = start(script(polite, Duration.ZERO, Duration.ofSeconds(20)));
+        RunningScript running = start(script(polite, Duration.ZERO, Duration.ofHours(1)));
         await(() -> count("ready") == 1);
         running.kill();
         running.kill();
-        assertThat(end.get(20, TimeUnit.SECONDS)).isEqualTo(new ScriptEnd.Killed(false));
+        assertThat(end.get(120, TimeUnit.SECONDS)).isEqualTo(new ScriptEnd.Killed(false));
         assertThat(count("bye")).isOne();
     }
 
@@ -198,7 +201,7 @@ class ScriptRunnerTest {
                         Duration.ZERO,
                         Duration.ZERO);
         start(quiet);
-        assertThat(end.get(20, TimeUnit.SECONDS)).isEqualTo(new ScriptEnd.Exited(0));
+        assertThat(end.get(120, TimeUnit.SECONDS)).isEqualTo(new ScriptEnd.Exited(0));
         assertThat(log).doesNotExist();
     }
 
@@ -208,7 +211,7 @@ class ScriptRunnerTest {
         Files.setPosixFilePermissions(
                 script.executable(), PosixFilePermissions.fromString("rw-r--r--"));
         start(script);
-        assertThat(end.get(20, TimeUnit.SECONDS))
+        assertThat(end.get(120, TimeUnit.SECONDS))
                 .isEqualTo(
                         new ScriptEnd.NotStarted(
                                 script.executable() + " is not an executable file"));

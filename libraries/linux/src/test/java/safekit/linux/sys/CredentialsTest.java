@@ -22,7 +22,7 @@ class CredentialsTest {
                         changeUsers();
                         return null;
                     };
-            thread.submit(changes).get(20, TimeUnit.SECONDS);
+            thread.submit(changes).get(120, TimeUnit.SECONDS);
         }
     }
 

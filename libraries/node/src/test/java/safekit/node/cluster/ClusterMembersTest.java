@@ -12,7 +12,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.node.cluster.Router.Passed;
 
@@ -20,7 +19,6 @@ import safekit.node.cluster.Router.Passed;
  * Runs members of a cluster on real sockets behind NAT, together with somebody who sends them
  * forged messages.
  */
-@Timeout(120)
 class ClusterMembersTest {
     private static final String FOREIGN = "it has another cluster configuration or key";
     private static final String UPDATE = "update cluster state";

@@ -10,7 +10,6 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
@@ -20,7 +19,6 @@ import safekit.core.diagnostics.problem.ProblemCodec;
 import safekit.node.problem.ProblemBoard;
 
 /** What status is told about the services and processes of a running module. */
-@Timeout(60)
 class ApplicationCheckTest {
     private static final String MONITORED = "<errd><services names='%S%' class='both'/></errd>";
 

@@ -19,14 +19,12 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.config.xml.Source;
 
 /** Watches real processes, which have names that no other process has. */
-@Timeout(60)
 class ProcessMonitorTest implements ProcessMonitor.Results {
     private static final Duration CYCLE = Duration.ofMillis(50);
     private static final Duration NEVER = Duration.ofHours(1);

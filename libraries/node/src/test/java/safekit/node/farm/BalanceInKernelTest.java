@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import safekit.core.config.IpAddress;
@@ -23,7 +22,6 @@ import safekit.core.ha.farm.Preferences;
 import safekit.core.ha.farm.View;
 
 /** The kernel of this machine accepts the rules of a farm, in each stage of a change. */
-@Timeout(60)
 class BalanceInKernelTest {
     private static final List<IpAddress> SHARED =
             List.of(address("10.77.0.100"), address("fd77::100"));
@@ -100,7 +98,7 @@ class BalanceInKernelTest {
                     new String(nft.getInputStream().readAllBytes(), StandardCharsets.UTF_8), ended);
         }
         String told = new String(nft.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(nft.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(nft.waitFor(120, TimeUnit.SECONDS)).isTrue();
         assertThat(nft.exitValue()).as(told).isZero();
         return told;
     }

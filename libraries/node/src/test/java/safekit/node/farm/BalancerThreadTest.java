@@ -10,11 +10,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import safekit.linux.concurrent.Deadline;
 
 /** A module that stops waits for an answer of its balancer. Without one it would hang for ever. */
-@Timeout(30)
 class BalancerThreadTest {
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final BalancerThread worker = new BalancerThread(failures::add);

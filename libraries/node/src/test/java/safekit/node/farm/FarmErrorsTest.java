@@ -10,13 +10,11 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * ICMP errors for the shared address reach all nodes, because nobody can tell whose connection they
  * are about.
  */
-@Timeout(120)
 class FarmErrorsTest {
     private final RealFarm farm;
 

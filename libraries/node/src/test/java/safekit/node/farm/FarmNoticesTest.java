@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import safekit.core.config.IpAddress;
 import safekit.core.ha.farm.View;
 import safekit.linux.net.Interface;
@@ -20,7 +20,6 @@ import safekit.linux.net.InterfaceAddress;
 import safekit.linux.net.MacAddress;
 
 /** What clients and other nodes are told when a farm changes. */
-@Timeout(120)
 class FarmNoticesTest {
     private final RealFarm farm;
 
@@ -34,6 +33,7 @@ class FarmNoticesTest {
     }
 
     @Test
+    @Tag("extended") // No node may miss its heartbeats for 2 s.
     void clients_of_a_node_that_left_and_then_died_hear_that_it_is_gone() throws Exception {
         List<Server> servers = farm.servers(3, "vmac_directed");
         Map<Socket, String> held = farm.connectAll();

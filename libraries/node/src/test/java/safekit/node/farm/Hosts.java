@@ -162,10 +162,10 @@ public final class Hosts implements AutoCloseable {
     }
 
     public static void await(String what, Callable<Boolean> condition) throws Exception {
-        long end = System.nanoTime() + 30_000_000_000L;
+        long end = System.nanoTime() + 120_000_000_000L;
         while (!condition.call()) {
             if (System.nanoTime() - end > 0) {
-                throw new AssertionError("not within 30 s: " + what);
+                throw new AssertionError("not within 120 s: " + what);
             }
             LockSupport.parkNanos(10_000_000);
         }

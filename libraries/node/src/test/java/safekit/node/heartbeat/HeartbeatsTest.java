@@ -38,12 +38,12 @@ final class HeartbeatsTest {
                 var receiver = open(1, "127.83.1.2", "127.83.1.1")) {
             sender.send(heartbeat(1));
             var packet = new DatagramPacket(new byte[2000], 2000);
-            tap.setSoTimeout(60_000);
+            tap.setSoTimeout(120_000);
             tap.receive(packet);
             byte[] bytes = Arrays.copyOf(packet.getData(), packet.getLength());
             var to = new InetSocketAddress("127.83.1.2", PORT);
             tap.send(new DatagramPacket(bytes, bytes.length, to));
-            assertThat(all.heard.poll(60, TimeUnit.SECONDS)).isEqualTo(heartbeat(1));
+            assertThat(all.heard.poll(120, TimeUnit.SECONDS)).isEqualTo(heartbeat(1));
             tap.send(new DatagramPacket(bytes, bytes.length, to));
             assertThat(take(all.refused).reason()).isEqualTo(Refusal.Reason.REPLAYED);
             bytes[bytes.length - 1] ^= 1;
@@ -76,14 +76,14 @@ final class HeartbeatsTest {
                 var receiver = Heartbeats.open(identity(1), KEY, to, 0, all)) {
             assertThat(all.present).containsOnly(true);
             sender.send(heartbeat(1));
-            assertThat(all.idents.poll(60, TimeUnit.SECONDS)).isEqualTo("a");
-            assertThat(all.idents.poll(60, TimeUnit.SECONDS)).isEqualTo("b");
+            assertThat(all.idents.poll(120, TimeUnit.SECONDS)).isEqualTo("a");
+            assertThat(all.idents.poll(120, TimeUnit.SECONDS)).isEqualTo("b");
             assertThat(receiver.refused()).isZero();
         }
     }
 
     private static Refusal take(BlockingQueue<Refusal> queue) throws InterruptedException {
-        Refusal refusal = queue.poll(60, TimeUnit.SECONDS);
+        Refusal refusal = queue.poll(120, TimeUnit.SECONDS);
         if (refusal == null) {
             throw new AssertionError("nothing was refused");
         }

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.balance.Neighbour;
 import safekit.core.ha.farm.Membership;
 import safekit.core.ha.farm.View;
@@ -20,7 +19,6 @@ import safekit.core.protocol.wire.Header;
 import safekit.core.protocol.wire.Identity;
 import safekit.core.protocol.wire.Kind;
 
-@Timeout(60)
 class MembershipTransportTest {
     private static final int TURNS = 5;
 

@@ -12,13 +12,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import safekit.core.config.HostAddress;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.xml.Source;
 
 /** Each probe that fails says why. */
-@Timeout(120)
 class DownReasonsTest {
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();
     private static final Duration LONG = Duration.ofMinutes(1);

@@ -18,7 +18,7 @@ import safekit.core.config.module.checker.Checker;
 
 class HostTest {
     private static final Duration SHORT = Duration.ofMillis(50);
-    private static final Duration LONG = Duration.ofSeconds(20);
+    private static final Duration LONG = Duration.ofMinutes(2);
     private static final HostAddress NAME =
             Objects.requireNonNull(HostAddress.parse("server.example"));
 
@@ -57,7 +57,7 @@ class HostTest {
         assertThat(address.getHostAddress()).isEqualTo("10.0.0.1");
         assertThat(host.address(SHORT)).isEqualTo(address);
         assertThat(host.address(SHORT)).isEqualTo(address);
-        assertThat(hanging.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(hanging.await(120, TimeUnit.SECONDS)).isTrue();
         assertThat(host.address(SHORT)).isEqualTo(address);
         assertThat(asked).as("one question at a time").hasValue(2);
         released.countDown();

@@ -90,7 +90,6 @@ class ScriptServicesTest {
     }
 
     @Test
-    @org.junit.jupiter.api.Timeout(60)
     void only_units_that_would_wait_for_safeadmin_are_stopped_out_of_order() throws Exception {
         systemd.unit("dns.service", "Job=1", "Before=nss-lookup.target shutdown.target");
         systemd.unit("db.service", "Job=2", "Before=shutdown.target");

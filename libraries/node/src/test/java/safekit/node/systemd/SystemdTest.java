@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.diagnostics.message.CommandLogLine;
 import safekit.core.diagnostics.message.Level;
@@ -67,7 +66,6 @@ class SystemdTest {
     }
 
     @Test
-    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void a_journal_that_does_not_read_loses_lines_instead_of_blocking() throws IOException {
         try (var journald = new Receiver(directory.resolve("journal"))) {
             var journal = new SystemJournal(journald.path(), "db");

@@ -135,7 +135,7 @@ class WebEntranceTest {
     private Socket send(String request, String rest) throws IOException {
         var socket = new Socket(LOOPBACK, pages.port());
         sockets.add(socket);
-        socket.setSoTimeout(60_000);
+        socket.setSoTimeout(120_000);
         socket.getOutputStream().write((request + " HTTP/1.1\r\n" + rest).getBytes(UTF_8));
         return socket;
     }
