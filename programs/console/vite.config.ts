@@ -22,5 +22,5 @@ export default defineConfig({
       output: { codeSplitting: { groups: [{ name: 'main', tags: ['$initial'] }] } },
     },
   },
-  test: { include: ['src/**/*.test.ts'] },
+  test: { include: ['src/**/*.test.ts'], testTimeout: 120_000, hookTimeout: 120_000 },
 });

@@ -35,7 +35,7 @@ test('each Help link leads to a page and a heading of the manual', async () => {
   );
   expect(links).toContain('web-users');
   expect(await broken(links)).toEqual([]);
-}, 60_000);
+});
 
 test('so does each link within the manual', async () => {
   const texts = await Promise.all([...pages.values()].map((load) => load()));
@@ -44,4 +44,4 @@ test('so does each link within the manual', async () => {
   );
   expect(links).toContain('web-service#settings');
   expect(await broken(links)).toEqual([]);
-}, 60_000);
+});

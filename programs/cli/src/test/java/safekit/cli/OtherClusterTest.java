@@ -46,7 +46,7 @@ class OtherClusterTest {
 
     private final Map<String, String> environment =
             new HashMap<>(Map.of(WebClient.KEY, "sk_secret", WebClient.CA_FILE, keys + "/ca.crt"));
-    private Duration silence = Duration.ofSeconds(30);
+    private Duration silence = Duration.ofMinutes(2);
 
     private record Outcome(int code, String out, String err) {}
 

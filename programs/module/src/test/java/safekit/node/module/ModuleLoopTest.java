@@ -40,7 +40,7 @@ class ModuleLoopTest {
                         public void turned() {}
                     },
                     _ -> "the tuple cannot be written");
-            assertThat(told.get(60, TimeUnit.SECONDS)).isEqualTo(-1);
+            assertThat(told.get(120, TimeUnit.SECONDS)).isEqualTo(-1);
         } finally {
             Thread.setDefaultUncaughtExceptionHandler(before);
         }

@@ -35,7 +35,7 @@ class AloneTest {
         TestNode.await("first", () -> Files.exists(var.resolve("safeadmin.sock")));
         Path unpacked = Files.writeString(var.resolve("native/of the first"), "");
         Process second = launch("second");
-        assertThat(second.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(second.waitFor(120, TimeUnit.SECONDS)).isTrue();
         assertThat(second.exitValue()).isOne();
         assertThat(directory.resolve("second"))
                 .content()

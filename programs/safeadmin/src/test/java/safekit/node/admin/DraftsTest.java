@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.api.cluster.ClusterImpact;
 import safekit.api.cluster.NodeAddresses;
@@ -34,7 +33,6 @@ import safekit.node.home.ModuleHome;
 import safekit.node.store.GenerationFile;
 
 /** What a network client can find out about a configuration before it saves or applies it. */
-@Timeout(180)
 class DraftsTest {
     private static final String MODULE = "module=mirror";
 

@@ -30,7 +30,7 @@ class PrivateFilesTest {
     @BeforeEach
     void open() throws IOException {
         node = new TestNode(directory);
-        node.configureMirror("3000");
+        node.configureMirror("240s");
         mirror = node.home.module("mirror");
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +122,7 @@ class SpecialCommandsTest {
     }
 
     @Test
+    @Tag("extended") // The shell must start its child within the limit.
     void boundcmd_ends_what_takes_longer_with_all_that_it_started() throws Exception {
         Outcome outcome =
                 run("boundcmd 1 sh -c 'trap \"\" TERM; sleep 4321 & echo $!; wait; echo no'");

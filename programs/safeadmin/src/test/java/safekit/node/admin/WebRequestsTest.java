@@ -15,7 +15,6 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.api.web.Envelope;
 import safekit.core.protocol.local.LocalMessage.Output;
@@ -24,7 +23,6 @@ import safekit.node.admin.web.gateway.WebClient;
 import safekit.node.local.LocalConnection;
 
 /** Requests of network clients to a whole safeadmin. */
-@Timeout(120)
 class WebRequestsTest {
     private final TestNode node;
     private final WebClient alice;

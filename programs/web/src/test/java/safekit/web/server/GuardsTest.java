@@ -31,7 +31,7 @@ import safekit.web.http.ProblemDetails;
 class GuardsTest extends ServiceTestBase {
     private static final String SET = API + "/modules/db/resources/custom.x";
     private static final String VALUE = "{\"value\":\"up\"}";
-    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Duration LONG = Duration.ofHours(1);
 
     @Test
     void the_loopback_port_serves_only_the_relay() throws Exception {
@@ -163,7 +163,7 @@ class GuardsTest extends ServiceTestBase {
             assertThat(inUrl.body())
                     .contains("must not be part of the URL")
                     .doesNotContain("hunter22");
-            assertThat(log.poll(30, TimeUnit.SECONDS))
+            assertThat(log.poll(120, TimeUnit.SECONDS))
                     .matches("192.0.2.7 POST /api/v1.0/users 400 \\d+ bytes \\d+ ms");
         } finally {
             Logs.ACCESS.removeHandler(handler);

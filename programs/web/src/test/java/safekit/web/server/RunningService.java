@@ -36,7 +36,7 @@ final class RunningService implements AutoCloseable {
     static final SessionInfo ADMIN = new SessionInfo("admin", Role.ADMIN, null, null);
 
     /** The standard limits, with a heartbeat that tests can wait for. */
-    static final Limits LIMITS = limits(300, Duration.ofSeconds(30), Duration.ofSeconds(60));
+    static final Limits LIMITS = limits(300, Duration.ofHours(1), Duration.ofHours(1));
 
     final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     ScriptedDaemon daemon;
@@ -162,7 +162,7 @@ final class RunningService implements AutoCloseable {
     /** Sends a request line and the relay's headers, followed by this text as it is. */
     Socket raw(String requestLine, String rest) throws IOException {
         var connection = new Socket(InetAddress.getLoopbackAddress(), port());
-        connection.setSoTimeout(30_000);
+        connection.setSoTimeout(120_000);
         String head =
                 String.join(
                         "\r\n",

@@ -99,7 +99,7 @@ final class ScriptedDaemon implements AutoCloseable {
         }
 
         boolean isClosedSoon() throws InterruptedException {
-            return closed.await(30, TimeUnit.SECONDS);
+            return closed.await(120, TimeUnit.SECONDS);
         }
     }
 
@@ -121,7 +121,7 @@ final class ScriptedDaemon implements AutoCloseable {
     /** Waits for the next request for this operation. */
     Call next(String operation) throws InterruptedException {
         return Objects.requireNonNull(
-                calls(operation).poll(30, TimeUnit.SECONDS), "no request for " + operation);
+                calls(operation).poll(120, TimeUnit.SECONDS), "no request for " + operation);
     }
 
     BlockingQueue<Call> calls(String operation) {

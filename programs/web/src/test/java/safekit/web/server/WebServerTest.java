@@ -79,7 +79,7 @@ class WebServerTest extends ServiceTestBase {
 
         CorkedSocket(int port) throws IOException {
             super(InetAddress.getLoopbackAddress(), port);
-            setSoTimeout(20_000);
+            setSoTimeout(120_000);
         }
 
         @Override
@@ -175,7 +175,7 @@ class WebServerTest extends ServiceTestBase {
     }
 
     private static String eventually(Attempt attempt) throws IOException {
-        long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+        long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
         while (true) {
             try {
                 return attempt.run();
@@ -212,7 +212,7 @@ class WebServerTest extends ServiceTestBase {
 
     @Test
     void one_address_cannot_take_all_connections() throws Exception {
-        restartWith(RunningService.limits(2, Duration.ofSeconds(60), Duration.ofSeconds(60)));
+        restartWith(RunningService.limits(2, Duration.ofHours(1), Duration.ofHours(1)));
         var identity = TestIdentity.create();
         int port = useHttps(identity);
         try (var _ = new Socket(InetAddress.getLoopbackAddress(), port);

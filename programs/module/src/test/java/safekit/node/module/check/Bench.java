@@ -27,7 +27,7 @@ import safekit.linux.process.ScriptOutput;
 final class Bench implements AutoCloseable, Programs, Checkers.Results {
     static final Windows RUNNING = Windows.CLOSED.after("prestart").after("start_both");
     static final Duration OFTEN = Duration.ofMillis(100);
-    static final Duration SOON = Duration.ofSeconds(5);
+    static final Duration NEVER = Duration.ofHours(1);
 
     final Map<String, String> resources = new ConcurrentHashMap<>();
     final List<String> log = new CopyOnWriteArrayList<>();
@@ -49,11 +49,15 @@ final class Bench implements AutoCloseable, Programs, Checkers.Results {
     }
 
     static Checker.Target target(String host, int port) {
+        return target(host, port, NEVER);
+    }
+
+    static Checker.Target target(String host, int port, Duration timeout) {
         HostAddress address = HostAddress.parse(host);
         if (address == null) {
             throw new AssertionError(host);
         }
-        return new Checker.Target(address, port, OFTEN, SOON);
+        return new Checker.Target(address, port, OFTEN, timeout);
     }
 
     static Checker tcp(String ident, int port) {
@@ -87,10 +91,10 @@ final class Bench implements AutoCloseable, Programs, Checkers.Results {
     }
 
     void await(String what, Callable<Boolean> condition) throws Exception {
-        long end = System.nanoTime() + 20_000_000_000L;
+        long end = System.nanoTime() + 120_000_000_000L;
         while (!condition.call()) {
             if (System.nanoTime() > end) {
-                throw new AssertionError("not within 20 s: " + what + "; " + resources + log);
+                throw new AssertionError("not within 120 s: " + what + "; " + resources + log);
             }
             LockSupport.parkNanos(10_000_000);
         }

@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -49,6 +50,12 @@ class CheckersTest {
 
     private static Checker secured(String ident, String host, int port) {
         return new Checker.Module(ident, "other", Bench.target(host, port), true, Source.NOWHERE);
+    }
+
+    /** A checker whose timeout is expected to expire. */
+    private static Checker timingOut(int port, boolean secure) {
+        var target = Bench.target("127.0.0.1", port, Duration.ofSeconds(2));
+        return new Checker.Module("silent", "other", target, secure, Source.NOWHERE);
     }
 
     /** A web service with a certificate for this address. */
@@ -101,14 +108,16 @@ class CheckersTest {
         var loopback = Bench.target("127.0.0.1", 0).address();
         var missing = Bench.target("2001:db8::1", 0).address();
         var link = new Checker.Intf("lo", loopback, Source.NOWHERE);
-        var address =
-                new Checker.Ip("vip", Checker.When.BOTH, missing, Bench.OFTEN, Source.NOWHERE);
+        var interval = Duration.ofMillis(20);
+        var address = new Checker.Ip("vip", Checker.When.BOTH, missing, interval, Source.NOWHERE);
         try (var bench = new Bench(directory, link, address)) {
             bench.show(Bench.RUNNING);
             var results = new AtomicInteger();
             bench.await(
-                    "more results than the interval of 10 s would give",
-                    () -> bench.resources.remove("intf.lo", "up") && results.incrementAndGet() > 3);
+                    "more results than the interval of 10 s would give before the deadline",
+                    () ->
+                            bench.resources.remove("intf.lo", "up")
+                                    && results.incrementAndGet() > 15);
         }
     }
 
@@ -119,11 +128,12 @@ class CheckersTest {
                         new Bench(
                                 directory,
                                 module(silent.getLocalPort()),
+                                timingOut(silent.getLocalPort(), false),
                                 Bench.tcp("web", silent.getLocalPort()))) {
             bench.show(Bench.RUNNING);
             bench.await("tcp.web", "up");
             assertThat(bench.resources).containsEntry("module.other", "init");
-            bench.await("module.other", "down");
+            bench.await("module.silent", "down");
         }
     }
 
@@ -191,7 +201,7 @@ class CheckersTest {
         try (ServerSocket silent = listen();
                 var bench =
                         new Bench(
-                                directory, secured("silent", "127.0.0.1", silent.getLocalPort()))) {
+                                directory, timingOut(silent.getLocalPort(), true))) {
             bench.show(Bench.RUNNING);
             bench.await("module.silent", "down");
         }

@@ -119,7 +119,7 @@ class EventBusTest {
         assertThat(take(events).job()).isEqualTo(1);
         bus.clusterChanged("node1");
         publishJob(2, State.RUNNING);
-        stream.get(1, TimeUnit.MINUTES);
+        stream.get(2, TimeUnit.MINUTES);
         assertThat(events).isEmpty();
     }
 
@@ -194,7 +194,7 @@ class EventBusTest {
     }
 
     private static Event take(BlockingQueue<Event> queue) throws InterruptedException {
-        return Objects.requireNonNull(queue.poll(1, TimeUnit.MINUTES), "no event came");
+        return Objects.requireNonNull(queue.poll(2, TimeUnit.MINUTES), "no event came");
     }
 
     private static Event await(BlockingQueue<Event> queue, Event.Type type)

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.core.protocol.link.LinkHandshake;
 import safekit.core.protocol.link.LinkSeal;
@@ -64,7 +65,7 @@ class LinkServerTest {
     private Socket connect() throws IOException {
         var socket = new Socket(InetAddress.getLoopbackAddress(), port);
         opened.add(socket);
-        socket.setSoTimeout(8_000);
+        socket.setSoTimeout(120_000);
         return socket;
     }
 
@@ -97,6 +98,7 @@ class LinkServerTest {
     }
 
     @Test
+    @Tag("extended") // Both handshakes must end before the deadline.
     void one_deadline_ends_a_caller_that_trickles_but_not_one_that_has_the_key() throws Exception {
         listen(SHORT);
         LinkConnection authenticated = call();

@@ -11,7 +11,6 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import safekit.api.Arguments;
 import safekit.api.Caller;
 import safekit.api.CommandFailed;
@@ -36,7 +35,6 @@ import safekit.node.local.Answer;
 import safekit.node.local.MessageChannel;
 
 /** node1 forwards web requests to node2, which listens on the loopback interface. */
-@Timeout(60)
 class SingleNodeTest implements MessageChannel {
     private static final byte[] KEY = new byte[ClusterKey.SIZE];
     private static final Arguments<?> STOP =

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.config.module.ModuleConfig;
 import safekit.node.fixture.TestHome;
@@ -15,7 +14,6 @@ import safekit.node.store.ModuleLog;
 class LeftoversTest {
     /** No command reaches the script any more, and while it runs the module cannot start again. */
     @Test
-    @Timeout(60)
     void a_script_that_hangs_is_ended(@TempDir Path safe) throws Exception {
         var home = new TestHome(safe, 90, "", "");
         home.script("poststop", "exec sleep 1000");

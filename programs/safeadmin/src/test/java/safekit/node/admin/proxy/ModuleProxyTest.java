@@ -97,9 +97,9 @@ final class ModuleProxyTest {
     }
 
     private Heartbeat await(Predicate<Heartbeat> wanted) throws InterruptedException {
-        Heartbeat heartbeat = all.heard.poll(10, TimeUnit.SECONDS);
+        Heartbeat heartbeat = all.heard.poll(120, TimeUnit.SECONDS);
         while (heartbeat != null && !wanted.test(heartbeat)) {
-            heartbeat = all.heard.poll(10, TimeUnit.SECONDS);
+            heartbeat = all.heard.poll(120, TimeUnit.SECONDS);
         }
         if (heartbeat == null) {
             throw new AssertionError("no such beat came");

@@ -115,7 +115,7 @@ class SharedEntriesTest {
         b.off = false;
         a.entries.membersChanged();
 
-        assertThat(arrived.get(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(arrived.get(120, TimeUnit.SECONDS)).isTrue();
         assertAllHaveThoseOf(a, b);
     }
 

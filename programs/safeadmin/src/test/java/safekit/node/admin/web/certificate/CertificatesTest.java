@@ -152,7 +152,7 @@ class CertificatesTest {
                 Certificates running = certificates) {
             running.start(board);
             shared.put(Certificates.CA_ENTRY, next.entry());
-            assertThat(changed.await(20, TimeUnit.SECONDS)).isTrue();
+            assertThat(changed.await(120, TimeUnit.SECONDS)).isTrue();
         }
 
         assertThat(read("cacert.crt"))

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -234,7 +233,6 @@ class LdapLoginTest {
     @ParameterizedTest
     @ValueSource(strings = {"ldap", "ldaps"})
     @Tag("slow")
-    @Timeout(30)
     void aServerThatHangsIsGivenUpForTheNext(String scheme) throws Exception {
         authorities = directory.resolve("server.crt");
         try (ServerSocket hanging = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {

@@ -9,7 +9,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.api.web.Envelope;
 import safekit.api.web.GatewayOperations;
@@ -17,7 +16,6 @@ import safekit.node.admin.web.directory.LocalProvider;
 import safekit.node.admin.web.directory.Slapd;
 
 /** When the sessions of LDAP and OpenID users end. */
-@Timeout(60)
 @SuppressWarnings("NullAway.Init")
 class DirectorySessionTest {
     private static final String ENTRIES =

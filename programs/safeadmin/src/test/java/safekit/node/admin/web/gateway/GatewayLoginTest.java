@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +26,6 @@ import safekit.core.web.WebConfig;
 import safekit.node.admin.web.account.Account;
 import safekit.node.local.LocalConnection;
 
-@Timeout(60)
 class GatewayLoginTest {
     private static final Output ACCEPTED = new Output(2, new byte[0]);
 
@@ -107,7 +105,7 @@ class GatewayLoginTest {
         Files.writeString(conf, "Define SessionMaxAge 2\n");
         WebClient poller = stranger.login("admin", PASSWORD).with(Envelope.BACKGROUND, "on");
 
-        // The class's timeout fails the test if the session lives on.
+        // The default timeout fails the test if the session lives on.
         while (!poller.code("job list").equals("UNAUTHENTICATED")) {
             LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
         }

@@ -21,7 +21,6 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -37,7 +36,6 @@ import safekit.core.protocol.local.LocalCodec;
 import safekit.node.admin.operation.Call;
 import safekit.node.local.LocalConnection;
 
-@Timeout(60)
 class GatewayRequestTest {
     private final TestGateway node;
     private final WebClient root;

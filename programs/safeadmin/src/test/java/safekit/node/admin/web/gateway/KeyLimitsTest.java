@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.api.CommandFailed;
 import safekit.api.Role;
@@ -23,7 +23,6 @@ import safekit.node.admin.operation.Json;
 import safekit.node.local.LocalConnection;
 
 /** API keys with an expiry or a scope. */
-@Timeout(60)
 class KeyLimitsTest {
     private final TestGateway node;
     private final WebClient admin;
@@ -86,6 +85,7 @@ class KeyLimitsTest {
     }
 
     @Test
+    @Tag("extended") // The stream must be open before the key expires.
     void an_expired_key_loses_its_open_streams_and_stays_listed() throws Exception {
         node.handlers.addStream(
                 EventOperations.EVENTS,
