@@ -1,9 +1,9 @@
 package safekit.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import safekit.linux.file.FileTree;
 class CorpusTest {
     private static final Path CORPUS =
             Path.of(System.getProperty("repository.root"), "tests/architecture/src/test/corpus");
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration CPU_LIMIT = Duration.ofSeconds(20);
 
     static List<Path> inputs() throws IOException {
         return FileTree.files(CORPUS).stream().map(CORPUS::relativize).toList();
@@ -33,7 +33,11 @@ class CorpusTest {
         String name = file.getName(1).toString();
         byte[] input = Files.readAllBytes(CORPUS.resolve(file));
 
-        boolean accepted = assertTimeoutPreemptively(LIMIT, () -> Fuzz.accepts(parser, input));
+        var threads = ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadCpuTime();
+        boolean accepted = Fuzz.accepts(parser, input);
+        assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - before))
+                .isLessThan(CPU_LIMIT);
 
         if (name.startsWith("valid-") || name.startsWith("refused-")) {
             assertThat(accepted).as("%s is accepted", file).isEqualTo(name.startsWith("valid-"));

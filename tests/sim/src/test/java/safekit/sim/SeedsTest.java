@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import safekit.sim.options.Commit;
 import safekit.sim.options.SimulationOptions;
 
-/** A few thousand seeds in each build; {@code make sim SEEDS=1000000} runs any number. */
+/** A few hundred seeds in each build; {@code make sim SEEDS=1000000} runs any number. */
 class SeedsTest {
     private static final int SEEDS = Integer.getInteger("sim.seeds", 500);
 

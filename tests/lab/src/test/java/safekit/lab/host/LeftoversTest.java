@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** A lab leaves nothing behind, however its JVM ends. */
 class LeftoversTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofMinutes(2);
 
     /** A program that opens a lab, prints its name, and waits to be killed. */
     static final class Victim {

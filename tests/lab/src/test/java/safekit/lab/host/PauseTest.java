@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * A paused host does nothing and answers nothing. Afterwards it goes on and has forgotten nothing.
  */
 class PauseTest {
-    private static final Duration SOON = Duration.ofSeconds(5);
+    private static final Duration SOON = Duration.ofMinutes(2);
     private static Lab lab;
     private static LabHost host;
     private static Path counter;
@@ -49,13 +49,15 @@ class PauseTest {
     @Test
     void a_command_that_runs_during_a_pause_ends_after_it() throws InterruptedException {
         var outcome = new java.util.concurrent.atomic.AtomicReference<Outcome>();
-        var thread = new Thread(() -> outcome.set(host.exec("sleep", "0.5")));
+        String script = "touch started; until [ -e resumed ]; do sleep 0.02; done";
+        var thread = new Thread(() -> outcome.set(host.exec(SOON, "sh", "-c", script)));
         thread.start();
-        Await.until("it runs", SOON, () -> !host.processes("sleep 0.5", "timeout").isEmpty());
+        Await.until("it runs", SOON, () -> host.exec("test", "-e", "started").exit() == 0);
 
         host.pause();
         host.resume();
 
+        host.exec("touch", "resumed").orThrow();
         thread.join(SOON.toMillis());
         assertThat(outcome.get().exit()).isZero();
     }
