@@ -111,8 +111,7 @@ class ScriptRunnerTest {
 
     @Test
     void a_script_leads_a_session_and_a_group_of_its_own() throws Exception {
-        RunningScript running =
-                start(script("exec sleep 600", Duration.ZERO, Duration.ofHours(1)));
+        RunningScript running = start(script("exec sleep 600", Duration.ZERO, Duration.ofHours(1)));
         await(
                 () -> {
                     ProcessEntry process = ProcessTable.byId(running.leader());

@@ -199,9 +199,7 @@ class CheckersTest {
     void who_answers_slowly_does_not_hold_a_secured_test_for_ever() throws Exception {
         Files.writeString(directory.resolve("cacert.crt"), "");
         try (ServerSocket silent = listen();
-                var bench =
-                        new Bench(
-                                directory, timingOut(silent.getLocalPort(), true))) {
+                var bench = new Bench(directory, timingOut(silent.getLocalPort(), true))) {
             bench.show(Bench.RUNNING);
             bench.await("module.silent", "down");
         }
