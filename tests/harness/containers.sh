@@ -84,11 +84,16 @@ on() { # host, command
 root_file_system() {
     local more=systemd,systemd-sysv,dbus,iproute2,nftables,procps,attr,curl
     more+=,postgresql,mariadb-server,redis-server,apache2,nginx,rpm${more_packages:+,$more_packages}
-    if grep -qsx "$more\(,.*\)\?" "$image/complete"; then return; fi
-    rm -rf "$image"
-    logged debootstrap.log debootstrap --variant=minbase --include="$more" bookworm "$image"
-    : >"$image/etc/machine-id"
-    echo "$more" >"$image/complete"
+    # Other suites may be building or using an image at the same time.
+    image+=${more_packages:+-$(cksum <<<"$more_packages" | cut -d ' ' -f 1)}
+    (
+        flock 9
+        if grep -qsx "$more" "$image/complete"; then exit; fi
+        rm -rf --one-file-system "$image"
+        logged debootstrap.log debootstrap --variant=minbase --include="$more" bookworm "$image"
+        : >"$image/etc/machine-id"
+        echo "$more" >"$image/complete"
+    ) 9>"$image.lock"
 }
 # Programs and packages are hard links, which saves most of the time: dpkg never changes a file in place.
 copy_image() { # directory
