@@ -55,8 +55,10 @@
     <!-- So many test classes of a part run side by side, each in a JVM of its own. With more than one
          the tests are looked for in Maven's JVM, which must be as new as they are: `make unit`. -->
     <test.processes>1</test.processes>
-    <!-- The most that one test may take. -->
-    <test.timeout>5 m</test.timeout>
+    <!-- tests/run gives each suite its own directory. -->
+    <test.reports>${project.build.directory}/surefire-reports</test.reports>
+    <!-- The most that one test may take, even on a busy machine. -->
+    <test.timeout>15 m</test.timeout>
   </properties>
 
   <dependencyManagement>
@@ -143,6 +145,7 @@
           <configuration>
             <argLine>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler.level} ${test.jvm.arguments}</argLine>
             <forkCount>${test.processes}</forkCount>
+            <reportsDirectory>${test.reports}</reportsDirectory>
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>

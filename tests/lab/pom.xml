@@ -45,12 +45,11 @@
           </systemPropertyVariables>
           <properties>
             <configurationParameters>
-              junit.jupiter.execution.timeout.default = 8 m
+              junit.jupiter.execution.timeout.default = ${test.timeout}
               junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
               junit.jupiter.execution.timeout.threaddump.enabled = true
               junit.jupiter.execution.parallel.enabled = ${lab.parallel}
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
-              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
               junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
               junit.jupiter.execution.parallel.config.strategy = fixed
               junit.jupiter.execution.parallel.config.fixed.parallelism = ${lab.parallelism}
@@ -63,7 +62,7 @@
   </build>
 
   <profiles>
-    <!-- Classes run side by side: each has hosts of its own and mostly waits for timeouts. -->
+    <!-- Each class has hosts of its own, so those of one Maven run can run side by side. -->
     <profile>
       <id>acceptance</id>
       <properties>

@@ -4,7 +4,10 @@ import type { Locator } from '@playwright/test';
 import { expect, openConsole, openLab, review, test, TRANSITION } from './support';
 
 const ROOT = resolve(import.meta.dirname, '../../..');
-test.skip(!existsSync(`${ROOT}/target/minio/2025`), 'MinIO is not installed: make test-bucket');
+test.skip(
+  !existsSync(`${ROOT}/target/minio/2025`),
+  'MinIO is not installed: packaging/prepare bucket',
+);
 
 const lab = openLab('cluster');
 const { node1, node2 } = lab;

@@ -6,7 +6,7 @@ import { ModuleWizard } from './support/wizard';
 const lab = openLab('fresh');
 const { node1, node2 } = lab;
 
-test('two fresh nodes become a cluster that runs a mirror', { tag: '@quick' }, async ({ page }) => {
+test('two fresh nodes become a cluster that runs a mirror', async ({ page }) => {
   await node1.write(`${lab.replicated}/first.txt`, 'written before the cluster');
   await openConsole(page, node1, '/');
   await nodeField(page, 1, 2, 'address').fill(node2.address());

@@ -13,7 +13,7 @@ const lab = openLab('mirror');
 const { node1, node2 } = lab;
 
 // The next story starts from this one's result.
-test('a switchover through the dialog', { tag: ['@smoke', '@quick'] }, async ({ page }) => {
+test('a switchover through the dialog', async ({ page }) => {
   await openConsole(page, node1);
   await verdictIs(page, 'All is well.');
   await expect(page.getByText('node1 runs the application, and node2 can take over')).toBeVisible();
@@ -38,7 +38,7 @@ test('a switchover through the dialog', { tag: ['@smoke', '@quick'] }, async ({ 
   );
 });
 
-test('an action is refused when the state has changed', { tag: '@quick' }, async ({ page }) => {
+test('an action is refused when the state has changed', async ({ page }) => {
   await openConsole(page, node1);
   await shows(page, node1, 'SECOND Ready');
   const dialog = await choose(tile(page, node1), 'Stop on node1');
@@ -66,7 +66,7 @@ test('an action is refused when the state has changed', { tag: '@quick' }, async
   await expect(stop).toBeEnabled();
 });
 
-test('a power cut, watched on both nodes', { tag: '@quick' }, async ({ page, browser }) => {
+test('a power cut, watched on both nodes', async ({ page, browser }) => {
   const context = await browser.newContext();
   const violations = await watchForViolations(context);
   const orphan = await context.newPage();

@@ -30,7 +30,6 @@ import safekit.lab.product.NotesModule;
  * with {@code KIND=image} on an image.
  */
 @Tag("lab")
-@Tag("slow")
 class AdministratorTest {
     private static final long SEED = Long.getLong("admin.seed", 1);
     private static final int DAYS = Integer.getInteger("admin.days", 1);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.observe.Traces;
@@ -16,8 +15,6 @@ import safekit.lab.product.NotesModule;
  * mount at once, so that the application does not hang, keeps the dead mount while it stops the
  * application, and then leaves the fence alone.
  */
-@TakesMinutes
-@Tag("slow")
 class AfterCrashTest extends OnTwoNodes {
     private static final Duration CLEANED = Duration.ofSeconds(60);
     private static final String SERVED = "fuse.safekit";

@@ -14,13 +14,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** {@code anontool} on the snapshot of a pair whose logs name people, hosts and files. */
-@Tag("slow")
 class AnonymizedSnapshotTest extends OnTwoNodes {
     private static final String PRESTART =
             """

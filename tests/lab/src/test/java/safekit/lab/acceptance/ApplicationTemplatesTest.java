@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import safekit.lab.host.Await;
@@ -24,7 +23,6 @@ import safekit.lab.product.Node;
  * the real programs. As an administrator does, the tests adapt only addresses and directories, and
  * here the timeout of the heartbeats.
  */
-@Tag("slow")
 class ApplicationTemplatesTest extends OnServers {
     private static final String HOSTNAME =
             "events {} http { access_log off; server { listen 80; return 200 $hostname; } }";

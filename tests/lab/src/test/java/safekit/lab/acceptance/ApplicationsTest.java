@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -19,7 +18,6 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** Programs that use a file system in their own ways work in the replicated directory. */
-@Tag("slow")
 class ApplicationsTest extends OnTwoNodes {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final NotesModule MODULE = NotesModule.quick();

@@ -23,7 +23,6 @@ import safekit.lab.product.Servers;
 
 /** The commands that manage an arbiter and report on it, used carelessly on three nodes. */
 @Tag("lab")
-@Tag("slow")
 class ArbiterCommandsTest {
     private static final String FILE = "safekit/modules/app/conf/userconfig.xml";
     private static final String ADD_BY_HAND =
@@ -214,7 +213,10 @@ class ArbiterCommandsTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "safekit.older", matches = ".+")
+    @EnabledIfSystemProperty(
+            named = "safekit.older",
+            matches = ".+",
+            disabledReason = "runs in the suite lab/mixed-versions")
     void mixed_versions_refuse_an_arbiter_until_all_three_nodes_are_upgraded() {
         for (Node node : servers.nodes()) {
             node.changeVersion(Path.of(System.getProperty("safekit.older")));

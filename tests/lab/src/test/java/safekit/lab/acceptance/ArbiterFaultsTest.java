@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Cut;
 import safekit.lab.host.Outcome;
@@ -14,7 +13,6 @@ import safekit.lab.product.NotesModule;
 /**
  * An arbiter protects a mirror through one-sided changes, restored disks, full disks and reboots.
  */
-@Tag("slow")
 class ArbiterFaultsTest extends WithArbiter {
     /** A start waits for the heartbeat timeout, so that is as short as the arbiter allows. */
     private static final NotesModule WITHOUT =

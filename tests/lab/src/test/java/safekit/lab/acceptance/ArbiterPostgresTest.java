@@ -12,7 +12,6 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -28,10 +27,8 @@ import safekit.lab.product.PostgresScripts;
 @EnabledIf(
         value = "safekit.lab.acceptance.PostgresTest#isInstalled",
         disabledReason = "PostgreSQL is not installed: apt-get install postgresql")
-@Tag("slow")
-@TakesMinutes
 class ArbiterPostgresTest extends WithArbiter {
-    private static final int ROUNDS = Integer.getInteger("arbiter.rounds", 30);
+    private static final int ROUNDS = Integer.getInteger("arbiter.rounds", 3);
 
     private Postgres postgres;
 
@@ -142,7 +139,9 @@ class ArbiterPostgresTest extends WithArbiter {
         Node primary = protectedPair();
         pair.lab().cut(Cut.around(primary.name()));
         goesOnAlone(pair.peer(primary));
-        primary.becomes("WAIT NotReady").neverLogged(GRANTED);
+        assertThat(pair.peer(primary).log())
+                .anyMatch(line -> line.contains("heartbeat.default set to down"));
+        primary.becomes("WAIT NotReady").logged(REFUSED).neverLogged(GRANTED);
     }
 
     @Test

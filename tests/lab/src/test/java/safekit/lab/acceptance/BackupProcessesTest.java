@@ -8,14 +8,12 @@ import static safekit.lab.acceptance.WithBackups.sh;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import safekit.lab.host.Await;
 
 /** The processes of {@code backup run} end with it, whichever process is killed. */
-@Tag("slow")
 class BackupProcessesTest extends OnTwoNodes {
     /** One child is a daemon with an empty environment, and one ignores SIGTERM. */
     private static final String COMMAND =

@@ -30,8 +30,6 @@ import safekit.lab.product.PostgresScripts;
         value = "safekit.lab.acceptance.PostgresTest#isInstalled",
         disabledReason = "PostgreSQL is not installed: apt-get install postgresql")
 @Tag("lab")
-@Tag("slow")
-@TakesMinutes
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BackupRunTest {
     static final NotesModule MODULE =

@@ -2,7 +2,6 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.product.NotesModule;
 
@@ -10,7 +9,6 @@ import safekit.lab.product.NotesModule;
  * After a power cut nobody can change replicated data behind the product's back: a write protection
  * covers it before the module runs (docs/generations.md).
  */
-@Tag("slow")
 class BootWriteProtectionTest extends OnTwoNodes {
     private static final String WRITES =
             "until [ -e enough ]; do { echo past > replicated/past && echo written; } 2>/dev/null;"

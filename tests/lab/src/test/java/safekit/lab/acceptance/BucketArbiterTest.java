@@ -6,7 +6,6 @@ import static safekit.lab.product.BucketServer.LOCKS;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,9 +21,7 @@ import safekit.lab.product.NotesModule;
 /** Adding a bucket as arbiter, and what status says when it fails. */
 @EnabledIf(
         value = "safekit.lab.product.BucketServer#isInstalled",
-        disabledReason = "MinIO is not installed: make test-bucket")
-@Tag("slow")
-@TakesMinutes
+        disabledReason = "MinIO is not installed: packaging/prepare bucket")
 class BucketArbiterTest extends WithArbiter {
     private BucketServer store;
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,9 +20,7 @@ import safekit.lab.product.NotesModule;
  */
 @EnabledIf(
         value = "safekit.lab.product.BucketServer#isInstalled",
-        disabledReason = "MinIO is not installed: make test-bucket")
-@Tag("slow")
-@TakesMinutes
+        disabledReason = "MinIO is not installed: packaging/prepare bucket")
 class BucketPostgresTest extends ArbiterPostgresTest {
     private BucketServer store;
 

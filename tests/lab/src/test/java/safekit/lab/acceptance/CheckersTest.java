@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,7 +13,6 @@ import safekit.lab.host.Await;
  * The checkers of a light module on one node. They check addresses of this host, which stand for
  * hosts and services that fail, and files.
  */
-@Tag("slow")
 class CheckersTest extends OnServers {
     private static final String UP = "Local state UP Ready";
     private static final String WAIT = "Local state WAIT NotReady";

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import safekit.lab.host.Outcome;
@@ -15,7 +14,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** {@code clean} and {@code uninstall} remove what they name, and never data or safety records. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("slow")
 class CleanAndUninstallTest extends OnTwoNodes {
     private static final String RECORDS =
             "find replicated var/modules/notes -type f ! -name '*.db*' ! -name '*.ulog'"

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Lan;
@@ -13,7 +12,6 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** The commands `safekit cluster ...`, and which nodes see each other on UDP port 4800. */
-@Tag("slow")
 class ClusterCommandsTest extends OnTwoNodes {
     ClusterCommandsTest() {
         super(NotesModule.quick());

@@ -25,7 +25,6 @@ import safekit.lab.product.Servers;
  */
 @Tag("lab")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
 class ClusterDaysTest {
     private static final int MOST = 5;
     private static final int NOTES = 8080;

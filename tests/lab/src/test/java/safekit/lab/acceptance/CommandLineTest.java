@@ -3,14 +3,12 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** Every command on a module that does not run, with good and bad arguments. */
-@Tag("slow")
 class CommandLineTest extends OnTwoNodes {
     private static final String NOT_INSTALLED =
             "Error: the module other is not installed; installed: notes\n";

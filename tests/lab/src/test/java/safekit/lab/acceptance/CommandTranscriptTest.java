@@ -14,7 +14,6 @@ import safekit.lab.product.Servers;
  * replays one {@link Transcript} on two fresh nodes.
  */
 @Tag("lab")
-@Tag("slow")
 class CommandTranscriptTest {
     private static final String MIRROR =
             """

@@ -3,14 +3,12 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.NotesModule;
 
 /** In a container /sys is read-only, and nobody has mounted the control of FUSE connections. */
-@Tag("slow")
 class ContainerTest extends OnTwoNodes {
     private static final String CONTROL = "/sys/fs/fuse/connections";
 

@@ -2,14 +2,12 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import safekit.lab.host.Await;
 import safekit.lab.product.Node;
 
 /** postgresql.safe tells a crash from a restart, while the next poll is an hour away. */
-@Tag("slow")
 @EnabledIf(
         value = "safekit.lab.acceptance.ApplicationTemplatesTest#hasPostgres",
         disabledReason = "apt-get install postgresql")

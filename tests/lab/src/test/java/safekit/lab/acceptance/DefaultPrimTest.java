@@ -1,12 +1,10 @@
 package safekit.lab.acceptance;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** Which node is primary after the second one comes back, with and without {@code defaultprim}. */
-@Tag("slow")
 class DefaultPrimTest extends OnTwoNodes {
     DefaultPrimTest() {
         super(NotesModule.quick());

@@ -2,7 +2,6 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.SmallDisk;
 import safekit.lab.product.NotesModule;
@@ -11,7 +10,6 @@ import safekit.lab.product.NotesModule;
  * The primary can no longer replicate, because the disk of its extent logs is gone. The application
  * goes on.
  */
-@Tag("slow")
 class DegradedTest extends OnTwoNodes {
     private static final String DEGRADED = "Resource rfs.degraded set to up by nfsadmin";
 

@@ -3,13 +3,11 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.product.Node;
 
 /** {@code safekit node drain} takes a node out of a farm until {@code resume}. */
-@Tag("slow")
 class DrainFarmTest extends OnServers {
     DrainFarmTest() {
         super(2, FarmModule.NAME);

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import safekit.lab.host.Await;
@@ -16,8 +15,6 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** {@code safekit drill} with the supplied module for PostgreSQL. */
-@Tag("slow")
-@TakesMinutes
 @EnabledIf(
         value = "safekit.lab.acceptance.PostgresTest#isInstalled",
         disabledReason = "apt-get install postgresql")

@@ -14,7 +14,6 @@ import safekit.lab.product.Pair;
 
 /** Drills on pairs that need a lab of their own. */
 @Tag("lab")
-@Tag("slow")
 class DrillVariantsTest {
     private static final String[] DRILL = {
         "drill", "--yes", "--lose-primary", "--port", "" + NotesModule.PORT
@@ -58,7 +57,7 @@ class DrillVariantsTest {
     @EnabledIfSystemProperty(
             named = "safekit.older",
             matches = ".+",
-            disabledReason = "needs the tree of a release without drills")
+            disabledReason = "runs in the suite lab/mixed-versions")
     void an_older_peer_prevents_a_drill() {
         try (Pair pair = Pair.open(NotesModule.quick())) {
             pair.paired();

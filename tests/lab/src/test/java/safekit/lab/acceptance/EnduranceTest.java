@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToLongFunction;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -22,7 +21,6 @@ import safekit.lab.product.NotesModule;
  * Nothing keeps growing on a pair with a writing client, a switchover every minute, and users who
  * log in and send the console's requests. The last third of the run is compared with the second.
  */
-@Tag("slow")
 @EnabledIfSystemProperty(
         named = "endurance.minutes",
         matches = "\\d+",

@@ -3,14 +3,12 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.EventStream;
 import safekit.lab.product.NotesModule;
 
 /** What node2 learns of node1 through {@code safekit events}. */
-@Tag("slow")
 class EventsTest extends OnTwoNodes {
     private static final String NODE1 = "node=node1";
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,8 +15,6 @@ import safekit.lab.product.Node;
  * The examples of userconfig.xml in libraries/core/src/test/resources/config/module run as modules,
  * with addresses and paths of the lab. Those of farms are in {@link FarmExamplesTest}.
  */
-@TakesMinutes
-@Tag("slow")
 class ExamplesTest extends OnServers {
     private static final Path EXAMPLES =
             Path.of(System.getProperty("repository.root", "."))

@@ -2,12 +2,10 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.product.NotesModule;
 
 /** With {@code failover="off"} the secondary does not take over before an administrator says so. */
-@Tag("slow")
 class FailoverOffTest extends OnTwoNodes {
     FailoverOffTest() {
         super(NotesModule.quick().withoutFailover());

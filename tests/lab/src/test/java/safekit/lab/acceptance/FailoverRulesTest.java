@@ -3,11 +3,9 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Failover rules in userconfig.xml, in both languages, take effect on a running module. */
-@Tag("slow")
 class FailoverRulesTest extends OnServers {
     private static final String UP = "Local state UP Ready";
     private static final String CONFIG =

@@ -18,7 +18,6 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.observe.Traces;
@@ -28,7 +27,6 @@ import safekit.lab.product.Node;
  * The examples of farms in libraries/core/src/test/resources/config/module run with farm.safe and
  * its services. Only the virtual address is changed.
  */
-@Tag("slow")
 class FarmExamplesTest extends OnServers {
     private static final Path EXAMPLES =
             Path.of(System.getProperty("repository.root", "."))

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.observe.Traces;
@@ -15,8 +14,6 @@ import safekit.lab.product.Node;
  * Farms with less usual settings: an address with a MAC address of its own, powers that make one
  * node stand in for another, a lost interface. All have an IPv4 and an IPv6 address.
  */
-@TakesMinutes
-@Tag("slow")
 class FarmKindsTest extends OnServers {
     private static final String GROUP = "<group name=\"FarmProto\">";
     private static final String SIX = "fd77::c8";

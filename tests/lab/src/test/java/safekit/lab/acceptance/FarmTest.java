@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.SortedMap;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Cut;
@@ -70,7 +69,6 @@ class FarmTest extends OnServers {
     }
 
     @Test
-    @Tag("slow")
     void one_node_stops_and_the_others_stay() {
         allShare();
         nodes.forEach(Node::mark);
@@ -84,7 +82,6 @@ class FarmTest extends OnServers {
     }
 
     @Test
-    @Tag("slow")
     void a_restart_runs_the_scripts_and_leaves_the_others_alone() {
         allShare();
         nodes.forEach(Node::mark);
@@ -131,7 +128,6 @@ class FarmTest extends OnServers {
     }
 
     @Test
-    @Tag("slow")
     void the_last_node_answers_everybody() {
         allShare();
         nodes.forEach(Node::mark);
@@ -167,7 +163,6 @@ class FarmTest extends OnServers {
     }
 
     @Test
-    @Tag("slow")
     void the_others_stay_up_when_a_node_is_shut_down() {
         allShare();
         nodes.forEach(Node::mark);
@@ -195,7 +190,6 @@ class FarmTest extends OnServers {
     }
 
     @Test
-    @Tag("slow")
     void an_administrator_runs_the_application_of_a_stopped_node_by_hand() {
         servers.allStopped();
         String address = servers.virtualAddress();

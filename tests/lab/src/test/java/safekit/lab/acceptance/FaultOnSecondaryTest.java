@@ -10,7 +10,6 @@ import safekit.lab.host.Await;
 import safekit.lab.product.Node;
 
 /** Each fault strikes the secondary. Its disk may be full, too. */
-@TakesMinutes
 class FaultOnSecondaryTest extends FaultMatrix {
     private static final String JOINED = "ALONE: reintegration begins: <how they differ>";
 

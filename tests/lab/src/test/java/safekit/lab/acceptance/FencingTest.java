@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import safekit.lab.host.Await;
@@ -21,7 +20,6 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** The real {@code fence_vmware_rest} powers lab hosts off through a {@link Hypervisor}. */
-@Tag("slow")
 class FencingTest extends OnTwoNodes {
     private static final String PASSWORD = "Tr0ub4dor-and-3";
     private static final String FENCED = "Fencing of <node> succeeded: it is powered off";
@@ -331,7 +329,10 @@ class FencingTest extends OnTwoNodes {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "safekit.older", matches = ".+")
+    @EnabledIfSystemProperty(
+            named = "safekit.older",
+            matches = ".+",
+            disabledReason = "runs in the suite lab/mixed-versions")
     void an_older_peer_prevents_fencing() throws IOException {
         Outcome config = configure(node1, fencing(""));
         for (Outcome refused : List.of(config, node1.safekit("-H", "node1,node2", "-E", "notes"))) {

@@ -3,14 +3,12 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** The replicated directory is the root of an xfs on node1, and on ext4 on node2. */
-@Tag("slow")
 class FileSystemsTest extends OnTwoNodes {
     private static final String EXCHANGE =
             "python3 -c 'import ctypes, sys; sys.exit(ctypes.CDLL(None).renameat2("

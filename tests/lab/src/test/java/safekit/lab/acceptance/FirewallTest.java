@@ -3,7 +3,6 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.product.Node;
@@ -11,7 +10,6 @@ import safekit.lab.product.Node;
 /**
  * The product opens its ports itself on hosts whose firewall refuses everything that nobody opened.
  */
-@Tag("slow")
 class FirewallTest extends OnServers {
     private static final String REFUSE =
             "iptables -F && iptables -X && iptables -A INPUT -i lo -j ACCEPT"

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import safekit.lab.host.Await;
@@ -78,7 +77,6 @@ class FirstResyncTest extends OnTwoNodes {
 
     @Test
     @Order(3)
-    @Tag("slow")
     void a_node_that_lost_the_module_gets_it_back_by_the_advice_of_status() {
         node2.stop().becomes("STOP NotReady");
         node2.attempt("module", "uninstall").orThrow();
@@ -97,7 +95,6 @@ class FirstResyncTest extends OnTwoNodes {
 
     @Test
     @Order(4)
-    @Tag("slow")
     void second_discard_gives_the_files_up() {
         try (Pair other = Pair.open(NotesModule.quick())) {
             prepare(other);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import safekit.lab.product.NotesModule;
@@ -14,7 +13,6 @@ import safekit.lab.product.NotesModule;
  * only once.
  */
 @TestMethodOrder(OrderAnnotation.class)
-@Tag("slow")
 class FirstStartTest extends OnTwoNodes {
     FirstStartTest() {
         super(NotesModule.quick());

@@ -27,7 +27,6 @@ import safekit.lab.product.Servers;
  * replaced. The part about PostgreSQL needs systemd, and is run by tests/systemd/packages.
  */
 @Tag("lab")
-@Tag("smoke")
 class FirstStepsTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

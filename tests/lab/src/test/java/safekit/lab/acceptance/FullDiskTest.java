@@ -7,7 +7,6 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import safekit.lab.host.Await;
@@ -19,7 +18,6 @@ import safekit.lab.product.NotesModule;
  * A full SAFEVAR on both nodes costs only log lines. The property {@code full.systems} names the
  * file systems of the two nodes.
  */
-@Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FullDiskTest extends OnTwoNodes {
     private final List<SmallDisk> disks = new ArrayList<>();

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.FrozenDisk;
@@ -129,7 +128,6 @@ class HangingDiskTest extends OnTwoNodes {
     }
 
     @Test
-    @Tag("slow")
     void a_swap_away_from_a_hanging_disk_keeps_the_healthy_copy() {
         try (var client = writing()) {
             try (var _ = freezeData(node1)) {
@@ -146,7 +144,6 @@ class HangingDiskTest extends OnTwoNodes {
     }
 
     @Test
-    @Tag("slow")
     void a_short_freeze_is_reported_without_a_writer_and_causes_no_failover() {
         try (var _ = freezeData(node1)) {
             node1.logged("The disk of the replicated directories does not complete writes");
@@ -158,7 +155,6 @@ class HangingDiskTest extends OnTwoNodes {
 
     /** The process of the module hangs too, and the kernel keeps it after it is killed. */
     @Test
-    @Tag("slow")
     void status_answers_and_the_secondary_takes_over_when_safevar_hangs_too() {
         try (var client = writing()) {
             try (var _ = freezeData(node1);

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import safekit.lab.host.Await;
@@ -143,7 +142,6 @@ class HealthcheckTest extends OnTwoNodes {
 
     @Test
     @Order(4)
-    @Tag("slow")
     void neither_a_frozen_disk_nor_a_silent_node_holds_the_check() {
         pair.paired();
         String disk = node1.host().disk().toString();

@@ -3,14 +3,12 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.NotesModule;
 
 /** SafeKit on hosts with another locale, a restricted or broken SAFEVAR, and changing groups. */
-@Tag("slow")
 class HostSettingsTest extends OnTwoNodes {
     HostSettingsTest() {
         super(NotesModule.quick());

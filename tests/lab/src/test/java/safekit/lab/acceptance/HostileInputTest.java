@@ -8,7 +8,6 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Lan;
@@ -21,7 +20,6 @@ import safekit.lab.product.NotesModule;
  * Sends random, damaged and repeated messages to every port of a pair that serves. Only a counter
  * of bad messages may change.
  */
-@Tag("slow")
 class HostileInputTest extends OnTwoNodes {
     private static final long SEED = 20261122;
     private static final int HEARTBEAT = 8888;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import safekit.lab.host.Await;
@@ -13,7 +12,6 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** A mirror with data is converted to an image, used, damaged and converted back. */
-@Tag("slow")
 @TestMethodOrder(OrderAnnotation.class)
 class ImageTest extends OnTwoNodes {
     private static final String IMAGE = "replicated/safekit-image.ext4";

@@ -16,7 +16,6 @@ import safekit.lab.product.Servers;
  * right shows {@link FirstStepsTest}.
  */
 @Tag("lab")
-@Tag("slow")
 class InitTest {
     private static final String DIRECTORY = "data";
     private static final Duration PATIENCE = Duration.ofMinutes(3);

@@ -3,7 +3,6 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Cut;
@@ -11,7 +10,6 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** node2 gives both nodes another cluster, and is interrupted when only one of them has it. */
-@Tag("slow")
 class InterruptedClusterTest extends OnTwoNodes {
     private static final String APPLIED = "var/cluster/applied";
     private static final Duration FINISHED = Duration.ofMinutes(2);

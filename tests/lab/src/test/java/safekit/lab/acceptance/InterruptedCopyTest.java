@@ -2,7 +2,6 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
@@ -12,7 +11,6 @@ import safekit.lab.product.NotesModule;
  * A node whose resynchronisation was interrupted has incomplete data: it must not serve before an
  * administrator forces it.
  */
-@Tag("slow")
 class InterruptedCopyTest extends OnTwoNodes {
     /** The hash of the large file on node1, which served alone. */
     private String whole = "";

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,7 +18,6 @@ import safekit.lab.product.NotesModule;
  * A configuration that is given to both nodes while one of them is off, or goes off in the middle.
  * In the end both have the same.
  */
-@Tag("slow")
 class InterruptedDeliveryTest extends OnTwoNodes {
     private static final String FILE = "safekit/modules/notes/conf/userconfig.xml";
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -14,8 +13,6 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** A drill that node1 runs is killed at each of its steps, while a client writes. */
-@Tag("slow")
-@TakesMinutes
 class InterruptedDrillTest extends OnTwoNodes {
     private static final String APPLICATION = "safekit.node.notes.Main";
     private static final String RECORD = "var/modules/notes/drill.json";

@@ -17,7 +17,6 @@ import safekit.lab.product.Servers;
 /** Who may come into a cluster, and who may give orders there. */
 @Tag("lab")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
 class InvitationTest {
     private Servers servers;
     private Node node1;

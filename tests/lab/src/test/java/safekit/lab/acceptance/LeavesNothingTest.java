@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import safekit.lab.observe.Traces;
@@ -16,7 +15,6 @@ import safekit.lab.product.NotesModule;
  * when the module is removed.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("slow")
 class LeavesNothingTest extends OnTwoNodes {
     /** What was on node1 before it ever ran the module. */
     private Traces empty = new Traces(List.of());

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Outcome;
 import safekit.lab.observe.Traces;
 
 /** The life of a light module: scripts, error detection and local restart on one node. */
-@Tag("slow")
 class LightTest extends OnServers {
     private static final String CALLS = "var/modules/light/calls";
     private static final String TELL = "#!/bin/sh\necho $(basename $0) $* >> $SAFEUSERVAR/calls\n";

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Lan;
@@ -14,7 +13,6 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** `safekit cluster config` changes the cluster while a mirror runs. */
-@Tag("slow")
 class LiveClusterTest extends OnTwoNodes {
     static final String IN_USE = "The new cluster configuration is in use";
     private static final String ANY_STATE = "Local state <state>";

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.product.Clusters;
 import safekit.lab.product.Node;
 
 /** `safekit cluster config` changes the cluster while a farm runs. */
-@Tag("slow")
 class LiveFarmTest extends OnServers {
     private static final String SHARED = "farm membership: node1 node2 (group FarmProto_0)";
     private static final int FEW = 5;

@@ -2,12 +2,10 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.product.NotesModule;
 
 /** The primary loses its interface or its virtual address, so that clients cannot reach it. */
-@Tag("slow")
 class LostAddressTest extends OnTwoNodes {
     LostAddressTest() {
         super(NotesModule.quick().withInterfaceCheck());

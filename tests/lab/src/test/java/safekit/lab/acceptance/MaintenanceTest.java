@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Outcome;
@@ -141,7 +140,6 @@ class MaintenanceTest extends OnServers {
     }
 
     @Test
-    @Tag("slow")
     void after_a_failed_or_killed_command_nothing_is_restarted_until_the_application_is_fixed() {
         Outcome failed = run(node1, KILL + "; exit 100");
         assertThat(failed.exit()).isEqualTo(100);
@@ -156,7 +154,6 @@ class MaintenanceTest extends OnServers {
     }
 
     @Test
-    @Tag("slow")
     void a_node_that_was_off_follows_and_does_not_take_over() {
         node2.host().powerOff();
         node1.becomes("ALONE Ready");
@@ -175,7 +172,6 @@ class MaintenanceTest extends OnServers {
     }
 
     @Test
-    @Tag("slow")
     void a_drained_node_stays_secondary_after_a_reboot_although_it_is_the_defaultprim() {
         assertThat(node1.safekit("node", "drain").orThrow().out()).contains("node2 is primary now");
         assertThat(applicationRuns(node1)).isFalse();

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.lab.host.Await;
@@ -16,7 +15,6 @@ import safekit.lab.product.Node;
  * Many mirror modules on one pair of servers start together and fail over together. The property
  * `modules.count` sets how many. The test prints what they use and how long it takes.
  */
-@Tag("slow")
 class ManyModulesTest extends OnServers {
     private static final int COUNT = Integer.getInteger("modules.count", 4);
     private static final Duration PATIENCE = Duration.ofSeconds(60 + 10L * COUNT);

@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Cut;
 import safekit.lab.product.Node;
 
 /** A farm of more servers; the property {@code farm.servers} sets how many, usually 3. */
-@Tag("slow")
 class ManyServersTest extends OnServers {
     ManyServersTest() {
         super(Integer.getInteger("farm.servers", 3), FarmModule.NAME);

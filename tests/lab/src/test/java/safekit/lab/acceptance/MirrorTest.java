@@ -3,14 +3,11 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** The life of a mirror: starting, stopping, replicating, taking over and coming back. */
-@TakesMinutes
-@Tag("slow")
 class MirrorTest extends OnTwoNodes {
     private static final String ANY_START_PRIM = "Script start_prim<any>";
     private static final String COPIED =
@@ -59,17 +56,6 @@ class MirrorTest extends OnTwoNodes {
                 .containsSubsequence("root gave the command stop.", "became STOP NotReady.");
         assertThat(node1.attempt("why", "--at", "2001-01-01 10:00:00").err())
                 .contains("tells no state until 2001-01-01 10:00:00");
-    }
-
-    @Test
-    void the_stopped_node_comes_back_as_secondary_and_the_application_goes_on() {
-        pair.paired();
-        node1.stop().becomes("STOP NotReady");
-        node2.becomes("ALONE Ready");
-        pair.mark();
-        node1.start();
-        node1.becomes("SECOND Ready").logged("Action start called by root");
-        node2.becomes("PRIM Ready").neverLogged(ANY_START_PRIM);
     }
 
     /**
@@ -174,6 +160,7 @@ class MirrorTest extends OnTwoNodes {
                         COPIED,
                         "Reintegration ended (synchronize)",
                         "Local state SECOND Ready");
+        node2.becomes("PRIM Ready").neverLogged(ANY_START_PRIM);
         assertThat(copiedBytes(node1)).isBetween(4L, MIB);
         assertThat(node1.sh("cat replicated/file2.txt").out()).isEqualTo("two\n");
         pair.becomesEqual();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import safekit.lab.host.Await;
@@ -18,7 +17,6 @@ import safekit.lab.product.NotesModule;
  * mount stands in for the volume, because it survives a power-off of the host.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("slow")
 class MissingVolumeTest extends OnTwoNodes {
     MissingVolumeTest() {
         super(NotesModule.quick());

@@ -2,14 +2,12 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Lan;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** {@code safekit -H "*" -G} gives the nodes of a running mirror other names and addresses. */
-@Tag("slow")
 class NamesAndAddressesTest extends OnTwoNodes {
     NamesAndAddressesTest() {
         super(NotesModule.quick());

@@ -11,7 +11,6 @@ import safekit.lab.product.Servers;
 
 /** Targets that exist before a node joins, and who can read the passphrases of their secrets. */
 @Tag("lab")
-@Tag("slow")
 class NotificationSecretsTest {
     private static final String RECEIVER =
             """

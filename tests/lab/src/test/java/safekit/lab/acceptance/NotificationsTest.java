@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import safekit.lab.host.Await;
@@ -20,7 +19,6 @@ import safekit.lab.product.NotesModule;
 import tools.jackson.databind.JsonNode;
 
 /** Notifications from a pair to a real mail server, a receiver of webhooks, and programs. */
-@Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NotificationsTest extends OnTwoNodes {
     private static final Duration RETRY = Duration.ofSeconds(90);

@@ -2,14 +2,12 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.Clusters;
 import safekit.lab.product.NotesModule;
 
 /** A module waits for an obstacle that can pass, and says so when it cannot. */
-@Tag("slow")
 class ObstaclesTest extends OnTwoNodes {
     private static final String SCRIPTS = "safekit/modules/notes/bin/";
 

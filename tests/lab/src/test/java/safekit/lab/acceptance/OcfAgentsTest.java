@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -16,7 +15,6 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** What the product does for a module with OCF agents, whichever release its scripts are from. */
-@Tag("slow")
 @TestMethodOrder(OrderAnnotation.class)
 class OcfAgentsTest extends OnTwoNodes {
     private static final String MODULE = "safekit/modules/notes";

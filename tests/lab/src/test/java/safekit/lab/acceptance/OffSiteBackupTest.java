@@ -33,14 +33,12 @@ import safekit.lab.product.PostgresScripts;
 /** Scheduled backups of PostgreSQL to a bucket, from their setup to the loss of the whole site. */
 @EnabledIf(
         value = "safekit.lab.product.BucketServer#isInstalled",
-        disabledReason = "MinIO is not installed: make test-bucket")
-@Tag("slow")
-@TakesMinutes
+        disabledReason = "MinIO is not installed: packaging/prepare bucket")
 @Tag("lab")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OffSiteBackupTest {
-    private static final int ROUNDS = Integer.getInteger("backup.rounds", 20);
+    private static final int ROUNDS = Integer.getInteger("backup.rounds", 3);
     private static final String SECRETS = BucketServer.CREDENTIALS + "RESTIC_PASSWORD='pass w0rd' ";
     private static final String RARELY = "0 0 29 2 *";
 

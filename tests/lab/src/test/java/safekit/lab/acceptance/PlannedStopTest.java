@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Lan;
@@ -15,7 +14,6 @@ import safekit.lab.product.NotesModule;
  * A planned stop or switchover keeps every closed file, whatever the link and other programs do.
  * {@link ImageStopTest} runs the same tests with an image.
  */
-@Tag("slow")
 class PlannedStopTest extends OnTwoNodes {
     private static final String CHECKSUMS = "cd replicated/closed; md5sum *";
 

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -21,8 +20,6 @@ import safekit.lab.product.PostgresScripts;
 @EnabledIf(
         value = "isInstalled",
         disabledReason = "PostgreSQL is not installed: apt-get install postgresql")
-@TakesMinutes
-@Tag("smoke")
 class PostgresTest extends OnTwoNodes {
     private static final int ROUNDS = Integer.getInteger("postgres.rounds", 1);
     private static final NotesModule MODULE = NotesModule.quick();

@@ -6,13 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.product.NotesModule;
 
 /** A failing application, as status and the mails explain it. */
-@Tag("slow")
 class ProblemCausesTest extends OnTwoNodes {
     private static final Duration OUTAGE = Duration.ofMinutes(2);
     private static final String CHECKER_FAILS =

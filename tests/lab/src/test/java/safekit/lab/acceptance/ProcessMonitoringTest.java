@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.product.Node;
@@ -12,7 +11,6 @@ import safekit.lab.product.Node;
 /**
  * The product monitors the programs of softerrd.safe, a mirror without replication, in three ways.
  */
-@Tag("slow")
 class ProcessMonitoringTest extends OnServers {
     private static final String NAME = "softerrd";
     private static final String FASTER =

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.product.Clusters;
 import safekit.lab.product.Node;
 
 /** The nodes talk over a network of their own, while clients are on another one. */
-@Tag("slow")
 class PublicNetworkTest extends OnServers {
     private static final String CONFIG =
             """

@@ -6,7 +6,6 @@ import static safekit.lab.acceptance.CommandLineTest.refuses;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import safekit.lab.host.Await;
@@ -18,7 +17,6 @@ import safekit.lab.product.NotesModule;
 
 /** After a split brain the losing node's versions of files can be looked at and restored. */
 @TestMethodOrder(OrderAnnotation.class)
-@Tag("slow")
 class QuarantineTest extends OnTwoNodes {
     private static final String BEGUN =
             "Changes of this server that the other one does not have go to quarantine <id>";

@@ -2,15 +2,12 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** Which files are replicated, and when: tocheck, notreplicated, scripts. */
-@TakesMinutes
-@Tag("slow")
 class ReplicatedPartTest extends OnTwoNodes {
     private static final String FILE = "safekit/modules/notes/conf/userconfig.xml";
     private static final NotesModule MODULE = NotesModule.quick();

@@ -9,14 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** The commands by which an administrator has a node synchronised. */
-@Tag("slow")
 class RfsCommandsTest extends OnTwoNodes {
     private static final String COPIED =
             "Copied <bytes> bytes, <files> files, <seconds> sec, <rate> KB/sec";

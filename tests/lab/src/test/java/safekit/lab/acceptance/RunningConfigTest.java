@@ -2,7 +2,6 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Outcome;
@@ -11,8 +10,6 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** `safekit config` changes the configuration of a running module. */
-@TakesMinutes
-@Tag("slow")
 class RunningConfigTest extends OnTwoNodes {
     private static final String FILE = "safekit/modules/notes/conf/userconfig.xml";
     private static final String ANY_STATE = "Local state <state>";

@@ -6,14 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import safekit.lab.host.Await;
 import safekit.lab.product.Node;
 
 /** samba.safe with the real server and client. */
-@Tag("slow")
 @EnabledIf(value = "hasSamba", disabledReason = "packaging/prepare templates")
 class SambaTest extends OnServers {
     /** The hosts share the machine's files, so each gets its own directories for Samba. */

@@ -3,13 +3,11 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.product.NotesModule;
 
 /** Synchronisation at set times, and how long a secondary counts as recent. */
-@Tag("slow")
 class ScheduledSyncTest extends OnTwoNodes {
     ScheduledSyncTest() {
         super(NotesModule.quick());

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.product.Node;
@@ -15,7 +14,6 @@ import safekit.lab.product.Node;
 /**
  * Several modules run on the same three servers: a farm on all of them, and mirrors on two each.
  */
-@Tag("slow")
 class SeveralModulesTest extends OnServers {
     private List<Mirror> mirrors = List.of();
 

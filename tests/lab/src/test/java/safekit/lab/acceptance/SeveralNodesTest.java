@@ -3,7 +3,6 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Outcome;
@@ -12,7 +11,6 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** Commands that are typed on one node and act on both. */
-@Tag("slow")
 class SeveralNodesTest extends OnTwoNodes {
     private static final String FILE = "safekit/modules/notes/conf/userconfig.xml";
 

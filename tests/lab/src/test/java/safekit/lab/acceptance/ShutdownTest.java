@@ -3,7 +3,6 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
@@ -12,7 +11,6 @@ import safekit.lab.product.NotesModule;
  * The machine of the primary shuts down or loses power and comes back, and the module starts at
  * boot.
  */
-@Tag("slow")
 class ShutdownTest extends OnTwoNodes {
     private static final String AT_BOOT = "Action start called at boot time";
 

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.File;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.product.NotesModule;
 
 /** A resync over 10 Mbit/s does not build up a queue in front of the application's changes. */
-@Tag("slow")
 class SlowLinkTest extends OnTwoNodes {
     private static final Duration SLOWLY = Duration.ofMinutes(2);
     private static final long MIB = 1 << 20;

@@ -15,7 +15,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.FrozenDisk;
@@ -152,7 +151,6 @@ class SnapshotTest extends OnTwoNodes {
     }
 
     @Test
-    @Tag("slow")
     void a_snapshot_holds_no_api_key_passphrase_or_secret_of_a_notification_target()
             throws IOException {
         String signingKey = "hook-s1gning-k3y";
@@ -191,7 +189,6 @@ class SnapshotTest extends OnTwoNodes {
     }
 
     @Test
-    @Tag("slow")
     void the_other_node_collects_from_a_frozen_primary() throws IOException {
         try (var _ = FrozenDisk.of(node1.host())) {
             snapshot(node2, "/dev/shm/peer.zip");
@@ -209,7 +206,6 @@ class SnapshotTest extends OnTwoNodes {
     }
 
     @Test
-    @Tag("slow")
     void a_snapshot_needs_neither_safeadmin_nor_the_other_node() throws IOException {
         Map<String, byte[]> secrets = allSecrets();
         node1.killDaemon();
@@ -236,7 +232,6 @@ class SnapshotTest extends OnTwoNodes {
     }
 
     @Test
-    @Tag("slow")
     void five_dumps_are_kept_and_those_of_safekit_8_are_left_alone() throws IOException {
         String dumps = node2.safevar() + "/snapshot/modules/notes";
         String foreign = "dump_2099_01_01_00_00_00";
@@ -271,7 +266,6 @@ class SnapshotTest extends OnTwoNodes {
     }
 
     @Test
-    @Tag("slow")
     void logsave_writes_the_whole_log_and_replaces_no_file() {
         node1.order("logsave", "-A", "-l", "ja", "/tmp/verbose.log");
         node1.safekit("-H", "node1", "logsave", "-m", "notes", "/tmp/normal.log").orThrow();

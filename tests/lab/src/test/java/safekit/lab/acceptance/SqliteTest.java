@@ -3,7 +3,6 @@ package safekit.lab.acceptance;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.lab.acceptance.PowerOffs.Victims;
@@ -13,8 +12,6 @@ import safekit.lab.product.NotesModule;
  * SQLite loses no committed transaction by power-offs, with the rollback journal and with the
  * write-ahead log: two rounds, or as many as the property `sqlite.rounds` says.
  */
-@TakesMinutes
-@Tag("slow")
 class SqliteTest extends OnTwoNodes {
     private static final int ROUNDS = Integer.getInteger("sqlite.rounds", 2);
     private static final NotesModule MODULE = NotesModule.quick();

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Cut;
@@ -17,8 +16,6 @@ import safekit.lab.product.NotesModule;
  * dropped after {@code locktimeout} or {@code sendtimeout}, never before, and the application goes
  * on.
  */
-@TakesMinutes
-@Tag("slow")
 class StalledStreamTest extends OnTwoNodes {
     private static final int LOCK_SECONDS = 20;
     private static final int SEND_SECONDS = 5;

@@ -22,7 +22,6 @@ import safekit.lab.product.Pair;
  * stay as they are.
  */
 @Tag("lab")
-@Tag("slow")
 class StandardPathsTest {
     private static final Duration COMMAND = Duration.ofSeconds(60);
     private static final String SAFE = "/opt/safekit/";

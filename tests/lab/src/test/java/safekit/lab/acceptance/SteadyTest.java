@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.lab.host.Await;
@@ -16,7 +15,6 @@ import safekit.lab.product.NotesModule;
  * test lasts half a minute, or as many minutes as the property `steady.minutes` says. Timeouts are
  * the defaults of the product.
  */
-@Tag("slow")
 class SteadyTest extends OnTwoNodes {
     private static final Duration LOADED =
             Duration.ofSeconds(Integer.getInteger("steady.minutes", 0) * 60L + 30);

@@ -83,7 +83,6 @@ class StoredDataTest {
     }
 
     @ParameterizedTest
-    @Tag("slow")
     @ValueSource(strings = {"b074fb14/shutdown", "b074fb14/power-off"})
     void modules_of_a_version_without_arbiters_open_and_accept_one(String archive) {
         StoredPair pair = openAndCheck(archive);

@@ -2,7 +2,6 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.product.Node;
 
@@ -10,7 +9,6 @@ import safekit.lab.product.Node;
  * The demo modules run as they are delivered, with an address and a directory of the lab. For
  * softerrd.safe see {@link ProcessMonitoringTest}.
  */
-@Tag("slow")
 class TemplatesTest extends OnServers {
     TemplatesTest() {
         super(2, "farm"); // A mirror needs two nodes, although one runs here.

@@ -24,7 +24,6 @@ import safekit.lab.product.SideTree;
 @Tag("lab")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("slow")
 class TwoTreesTest {
     private static final Duration AGAIN = Duration.ofSeconds(60);
 

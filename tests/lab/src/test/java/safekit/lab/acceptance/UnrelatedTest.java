@@ -2,13 +2,11 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Cut;
 import safekit.lab.product.NotesModule;
 
 /** Two nodes have data that has nothing in common: neither may overwrite the other's. */
-@Tag("slow")
 class UnrelatedTest extends OnTwoNodes {
     private static final String IMPOSSIBLE =
             "Automatic synchronization cannot be applied due to an abnormal delta"

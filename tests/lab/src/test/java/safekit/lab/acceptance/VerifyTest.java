@@ -2,13 +2,11 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.NotesModule;
 
 /** The commands {@code rfsverify} and {@code rfsdiff} find differences between the nodes. */
-@Tag("slow")
 class VerifyTest extends OnTwoNodes {
     VerifyTest() {
         super(NotesModule.quick());

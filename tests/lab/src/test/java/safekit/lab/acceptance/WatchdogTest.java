@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** A file stands for the watchdog device of node1, and the test plays its hardware. */
-@Tag("slow")
 class WatchdogTest extends OnTwoNodes {
     private static final String DEVICE = "/run/watchdog";
     private static final Duration DEVICE_TIMEOUT = Await.patient(Duration.ofSeconds(4));

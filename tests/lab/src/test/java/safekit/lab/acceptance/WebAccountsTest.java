@@ -10,7 +10,6 @@ import safekit.lab.product.Servers;
 
 /** Web users and API keys on real nodes, through the commands. */
 @Tag("lab")
-@Tag("slow")
 class WebAccountsTest {
     private static void join(Node member, Node joining) {
         String shown = joining.safekit("cluster", "invite").orThrow().out();

@@ -10,7 +10,6 @@ import safekit.lab.product.Servers;
 
 /** The cluster CA and the nodes' certificates, issued by the installed tool. */
 @Tag("lab")
-@Tag("slow")
 class WebCertificatesTest {
     private static final String VERIFY =
             "openssl verify -x509_strict -purpose sslserver -verify_hostname localhost"

@@ -26,7 +26,6 @@ import safekit.lab.product.Servers;
 
 /** The web service of one node with bad input, plain HTTP, LDAP and OpenID Connect. */
 @Tag("lab")
-@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WebGuardsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

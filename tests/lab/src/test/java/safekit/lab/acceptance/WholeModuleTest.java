@@ -2,14 +2,12 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** Starting and stopping a module on all nodes, and the outcome of the jobs of single commands. */
-@Tag("slow")
 class WholeModuleTest extends OnTwoNodes {
     WholeModuleTest() {
         super(NotesModule.quick().withSlowCopy(1000));

@@ -2,13 +2,11 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** The file system of node2 stores times without nanoseconds. */
-@Tag("slow")
 class WholeSecondsTest extends OnTwoNodes {
     WholeSecondsTest() {
         super(NotesModule.quick());

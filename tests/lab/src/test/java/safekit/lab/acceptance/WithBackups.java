@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,11 +15,9 @@ import safekit.lab.host.Await;
 import safekit.lab.product.Node;
 
 /** A mirror with scheduled backups. Each test has a new repository in a shared directory. */
-@Tag("slow")
-@TakesMinutes
 abstract class WithBackups extends OnTwoNodes {
     static final String HAS_RESTIC = "safekit.lab.acceptance.WithBackups#hasRestic";
-    static final String NO_RESTIC = "restic is not installed: make test-bucket";
+    static final String NO_RESTIC = "restic is not installed: packaging/prepare bucket";
     static final String HAS_NEWER_RESTIC = "safekit.lab.acceptance.WithBackups#hasNewerRestic";
 
     private static final Path TARGET =

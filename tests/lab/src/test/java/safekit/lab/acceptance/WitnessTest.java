@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.lab.host.Cut;
@@ -19,7 +18,6 @@ import safekit.lab.product.NotesModule;
  * The network between the nodes is cut and only one of them reaches the split-brain witness: only
  * that one serves. Then the same with random cuts. The client host is the witness.
  */
-@Tag("slow")
 class WitnessTest extends OnTwoNodes {
     private static final String WITNESS = "client";
     private static final int ROUNDS = Integer.getInteger("witness.rounds", 5);

@@ -2,7 +2,6 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
@@ -12,7 +11,6 @@ import safekit.lab.product.NotesModule;
  * An administrator runs the application of a stopped mirror by hand. {@link FarmTest} does the same
  * with a farm.
  */
-@Tag("slow")
 class WrapperTest extends OnTwoNodes {
     WrapperTest() {
         super(NotesModule.quick());

@@ -11,7 +11,6 @@ import safekit.lab.product.Servers;
 
 /** Adding and replacing a node while a clock is wrong. libfaketime shifts the clocks. */
 @Tag("lab")
-@Tag("slow")
 class WrongClockTest {
     /** Applies to the processes that start from now on. */
     private static void shiftClock(Node node, String offset) {
