@@ -15,11 +15,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        targets: [formatted lint lint-workflows, test, test-extended, test-packages]
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
@@ -29,5 +25,11 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - run: sudo make prepare-test
-      - run: sudo make ${{ matrix.targets }}
+      - run: sudo --preserve-env=CI_BASE .ci/run
+        env:
+          CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: test-results
+          path: target/test-results
