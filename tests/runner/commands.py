@@ -35,12 +35,9 @@ def command(suite: Suite, directory: Path, properties: list[str]) -> list[str]:
     jdks = sorted(Path("/usr/lib/jvm").glob("*25*"))
     return [
         "env", *(f"JAVA_HOME={jdk}" for jdk in jdks[:1]), "mvn", "-B", "-pl", str(suite.part),
-        # Suites run side by side, so none may write classes. The empty phase `compile` only makes
-        # Maven find those of the other parts.
-        "-am", "compile", "-Dmaven.main.skip", "-Dmaven.resources.skip", "surefire:test",
         f"-Dtest.reports={directory}", f"-DtempDir=surefire-{suite.kind}-{suite.short_name}",
         *(_lab_options(suite) if suite.kind == "lab" else _unit_options(suite)),
-        *(f"-D{each}" for each in properties),
+        *(f"-D{each}" for each in properties), "surefire:test",
     ]
 
 
@@ -50,7 +47,10 @@ def _lab_options(suite: Suite) -> list[str]:
 
 
 def _unit_options(suite: Suite) -> list[str]:
-    options = ["-Dtest.processes=3", "-Dsurefire.failIfNoSpecifiedTests=false"]
+    # Suites run side by side, so none may write classes. The empty phase `compile` only makes
+    # Maven find those of the other parts.
+    options = ["-am", "compile", "-Dmaven.main.skip", "-Dmaven.resources.skip"]
+    options += ["-Dtest.processes=3", "-Dsurefire.failIfNoSpecifiedTests=false"]
     if suite.filter:
         return [*options, f"-Dtest={suite.filter}"]
     tag = suite.short_name.partition("-")[2]
