@@ -11,10 +11,8 @@
   <name>lab: real daemons on hosts made of namespaces</name>
 
   <properties>
-    <test.compiler.level>4</test.compiler.level>
     <!-- Acceptance tests need target/safekit and minutes: `make lab` runs them. -->
     <excludedGroups>lab</excludedGroups>
-    <test.jvm.arguments>--enable-native-access=safekit.lab</test.jvm.arguments>
     <lab.parallel>false</lab.parallel>
     <lab.parallelism>1</lab.parallelism>
     <!-- On the machine's disk, these classes and whoever else uses it would wait for each other. -->
@@ -39,6 +37,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- Resolving modules would add a second to each suite. -->
+          <useModulePath>false</useModulePath>
           <systemPropertyVariables>
             <lab.disks>${lab.disks}</lab.disks>
             <lab.java.options>${lab.java.options}</lab.java.options>
@@ -70,6 +70,13 @@
         <excludedGroups>none</excludedGroups>
         <lab.parallel>true</lab.parallel>
         <lab.parallelism>4</lab.parallelism>
+      </properties>
+    </profile>
+    <!-- For classes that replicate many megabytes: only the second compiler makes encryption fast. -->
+    <profile>
+      <id>much-data</id>
+      <properties>
+        <lab.java.options>-XX:CompileThresholdScaling=4</lab.java.options>
       </properties>
     </profile>
   </profiles>

@@ -23,7 +23,7 @@ run() {
         fail "target/safekit has no console. Run make dist, or set CONSOLE_DIST=1."
     fi
     # The options for the nodes are those of the acceptance tests.
-    options=$(sed -n 's|.*<lab.java.options>\(-.*\)</lab.java.options>|\1|p' $root/tests/lab/pom.xml)
+    options=$(sed -n 's|.*<lab.java.options>\(-.*\)</lab.java.options>|\1|p' $root/tests/lab/pom.xml | head -n 1)
     exec "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx128m --enable-native-access=ALL-UNNAMED \
         -Drepository.root="$(readlink -f $root)" -Dlab.disks=memory -Dlab.java.options="$options" \
         -Dlab.patience="${LAB_PATIENCE:-4}" -Dlab.console="${CONSOLE_DIST:+target/dist}" \

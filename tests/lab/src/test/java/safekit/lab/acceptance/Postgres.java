@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import safekit.lab.host.Await;
@@ -30,6 +31,9 @@ final class Postgres implements Database, AutoCloseable {
 
     /** How long a run of pgbench may take. When its server vanishes it notices that long before. */
     private static final Duration RUN = Await.patient(Duration.ofSeconds(60));
+
+    /** Clients that reconnect in a tight loop would take the CPU from the recovering server. */
+    private static final Duration BACKOFF = Duration.ofSeconds(1);
 
     private static final String NOTICES =
             " connect_timeout=3 tcp_user_timeout=20000"
@@ -203,7 +207,11 @@ final class Postgres implements Database, AutoCloseable {
     }
 
     private Outcome client(Duration deadline, String... command) {
-        return pair.lab().client().network().exec(deadline, command);
+        Outcome outcome = pair.lab().client().network().exec(deadline, command);
+        if (!outcome.succeeded()) {
+            LockSupport.parkNanos(BACKOFF.toNanos());
+        }
+        return outcome;
     }
 
     private String address() {
