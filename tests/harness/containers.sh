@@ -16,6 +16,7 @@ background=           # A process of the trial that must not outlive it.
 server=               # Another one, which serves the hosts.
 
 all_hosts() { seq -f node%g "$host_count"; }
+machine_name() { echo "$1$$"; } # host. Unique among suites, and short enough for an interface name.
 clean() {
     local code=$? host
     if [ -n "$background" ]; then kill "$background" 2>/dev/null || true; fi
@@ -61,12 +62,12 @@ power_on() { # host
         SYSTEMD_SECCOMP=0 SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 SYSTEMD_NSPAWN_API_VFS_WRITABLE=${writable:-yes} \
             exec nsenter --net="/run/netns/$net" systemd-nspawn --register=no --keep-unit \
             --network-bridge=br0 --bind=/dev/fuse --bind=/sys/fs/fuse --capability=all \
-            --console=read-only ${TRIAL_NSPAWN_OPTIONS:-} -D "$work/$1" -M "$1" -b
+            --console=read-only ${TRIAL_NSPAWN_OPTIONS:-} -D "$work/$1" -M "$(machine_name "$1")" -b
     ) </dev/null >"$work/$1.log" 2>&1 &
     machine[$1]=$!
 }
 await_boot() { # host
-    await 30 ip -n "$net" link set "vb-$1" up
+    await 30 ip -n "$net" link set "vb-$(machine_name "$1")" up
     await 180 on "$1" systemctl is-active multi-user.target
 }
 init_of() { cut -d ' ' -f 1 "/proc/${machine[$1]}/task/${machine[$1]}/children"; } # host: its process 1
@@ -74,7 +75,7 @@ cut_power() { kill -KILL "$(init_of "$1")"; }
 await_off() { # host, optional timeout. A container also ends when it reboots.
     await "${2:-400}" test ! -e "/proc/${machine[$1]}/fd/0"
     wait "${machine[$1]}" || true
-    await eval "! ip -n $net link show vb-$1"
+    await eval "! ip -n $net link show vb-$(machine_name "$1")"
 }
 on() { # host, command
     nsenter -t "$(init_of "$1")" -a env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8 "${@:2}"

@@ -6,5 +6,6 @@ export default defineConfig({
   ...stories,
   testDir: '.',
   testMatch: '*.tool.ts',
-  outputDir: '../../target/tools',
+  // Playwright empties it, so each suite of tests/run has its own.
+  outputDir: `${process.env.REPORTS ?? '../../target'}/tools`,
 });
