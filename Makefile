@@ -25,7 +25,7 @@ WITHOUT_REPOSITORY := b41a3a7c
 # Puts the sources of an earlier commit into target/before.
 checkout = rm -rf target/before && git clone -q . target/before && git -C target/before checkout -q $(1)
 # Java compiles for speed here, as it does in use.
-LONG_LAB := mvn -B -pl tests/lab test -Pacceptance -Dlab.java.options=
+LONG_LAB := mvn -B -pl tests/lab test -Pacceptance -Dlab.java.options= -Dtest.compiler.level=4
 
 .PHONY: help prepare-demo prepare-test prepare-packages part check formatted lint lint-workflows format dist tree \
     test-classes packages old-packages release watch-cost screenshot site demo bench charts soak fuzz endurance \
@@ -141,10 +141,10 @@ demo: prepare-demo $(BUILT)
 	$(JDK25)/bin/java --enable-native-access=safekit.lab -p tests/lab/target/classes \
 	    -m safekit.lab/safekit.lab.demo.Main $(ARGS)
 
-# Only when a source is newer: tests, demo and figures need a tree, not a new one.
+# Only when a source is newer: tests, demo and figures need a tree, not a new one. A directory shows deletions.
 SOURCES := $(shell find $(wildcard libraries/*/src/main programs/*/src/main) programs/console \
-    templates packaging pom.xml docs/manual docs/*.md \
-    \( -name target -o -path programs/console/node_modules -o -path programs/console/stories \) -prune -o -type f -print)
+    templates packaging pom.xml libraries/*/pom.xml programs/*/pom.xml .mvn docs \
+    \( -name target -o -path programs/console/node_modules -o -path programs/console/stories \) -prune -o -print)
 $(BUILT): $(SOURCES)
 	packaging/dist
 target/packages/SHA256SUMS: $(SOURCES)
@@ -190,7 +190,8 @@ soak: prepare-test $(BUILT)
 	$(LONG_LAB) -Dtest=ManyModulesTest -Dmodules.count=32
 	$(LONG_LAB) -Dtest=SteadyTest -Dsteady.minutes=$(or $(MINUTES),45)
 	$(MAKE) endurance
-	tests/run compatibility lab/mixed-versions packages/reproducible packages/upgrade systemd/month
+	tests/run compatibility lab/mixed-versions packages/reproducible packages/upgrade systemd/month \
+	    'applications/isolated-drill#large'
 
 # New inputs go to target/fuzz, where the next search continues. The corpus is only read.
 fuzz:

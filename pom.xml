@@ -53,7 +53,7 @@
     <!-- Most tests end before Java's slower second compiler has paid off. Parts that compute say 4. -->
     <test.compiler.level>1</test.compiler.level>
     <!-- So many test classes of a part run side by side, each in a JVM of its own. With more than one
-         the tests are looked for in Maven's JVM, which must be as new as they are: `make unit`. -->
+         the tests are looked for in Maven's JVM, which must be as new as they are: `make part`. -->
     <test.processes>1</test.processes>
     <!-- tests/run gives each suite its own directory. -->
     <test.reports>${project.build.directory}/surefire-reports</test.reports>

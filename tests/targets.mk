@@ -10,7 +10,7 @@ suites.test-extended = 'unit/*-extended' safety $(ARGS)
 suites.unit = unit $(UNIT_OPTIONS)
 suites.lab = $(patsubst %,'lab/%',$(subst $(comma), ,$(or $(TEST),*Test))) $(LAB_OPTIONS) \
     $(SEED:%=-Dadmin.seed=%) $(ACTS:%=-Dadmin.acts=%) $(KIND:%=-Dadmin.kind=%)
-suites.stories = $(or $(patsubst %,stories/%,$(basename $(basename $(notdir $(STORY))))),console)
+suites.stories = $(or $(foreach name,$(notdir $(STORY)),'stories/$(basename $(basename $(name)))$(if $(suffix $(name)),,*)'),console)
 suites.test-site = stories/site
 suites.test-bucket = 'lab/Bucket*' backups stories/bucket
 suites.compatibility = $(call only,compatibility,$(TEST))

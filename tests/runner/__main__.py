@@ -38,8 +38,8 @@ def parse_arguments(catalog: Catalog) -> argparse.Namespace:
     add("names", nargs="*", metavar="NAME", help="what to run; see below")
     add("--changed", nargs="?", const="HEAD", metavar="COMMIT",
         help="add the suites that the changes since COMMIT (default: HEAD) affect")
-    add("--failed", action="store_true", help="add the suites whose last run failed")
-    add("--shard", type=parse_shard, metavar="I/N", help="run only one of N similar parts")
+    add("--failed", action="store_true", help="add the last failures, with their -D options")
+    add("--shard", type=parse_shard, metavar="I/N", help="run only one of N similar shards")
     add("--resume", action="store_true",
         help="do not repeat suites that have passed; alone, it continues the last run")
     add("--minutes", type=float, default=math.inf, help="skip suites that would end later")
@@ -79,7 +79,10 @@ def select(catalog: Catalog, arguments: argparse.Namespace) -> list[Suite]:
     names = arguments.names
     remembered = []
     if arguments.failed:
-        remembered = [r.selector for r in results.load().values() if r.status != "passed"]
+        failures = [result for result in results.load().values() if result.status != "passed"]
+        remembered = [result.selector for result in failures]
+        earlier = [each for result in failures for each in result.properties]
+        arguments.properties = arguments.properties or list(dict.fromkeys(earlier))
     elif not names and arguments.changed is None:
         if arguments.resume and LAST_SELECTION.exists() and not arguments.shard:
             remembered = LAST_SELECTION.read_text().splitlines()
@@ -98,8 +101,7 @@ def select(catalog: Catalog, arguments: argparse.Namespace) -> list[Suite]:
 
 def run(catalog: Catalog, suites: list[Suite], arguments: argparse.Namespace) -> int:
     LAST_SELECTION.write_text("".join(f"{suite.selector}\n" for suite in suites))
-    passed = {key for key, result in results.load().items() if result.status == "passed"}
-    due = [suite for suite in suites if not (arguments.resume and suite.selector in passed)]
+    due = results.unfinished(suites, arguments.properties) if arguments.resume else suites
     for suite in due:
         results.forget(suite)
 

@@ -52,6 +52,10 @@ class Suite:
         return bool(self.command) and self.kind != "lab"
 
     @property
+    def takes_filter(self) -> bool:
+        return "FILTER" in self.command if self.is_script else "-Dtest=" not in self.command
+
+    @property
     def part(self) -> Path | None:
         """The Maven part whose classes the suite needs."""
         if self.is_script:
@@ -66,7 +70,8 @@ class Suite:
     def sources(self) -> list[Path]:
         """The files or directories that hold the suite's tests."""
         if self.is_script:
-            return [Path(p) for p in re.findall(r"\b(?:tests|packaging)/[\w./-]+", self.command)]
+            paths = re.findall(r"\b(?:tests/|packaging/check-)[\w./-]+", self.command)
+            return [Path(each) for each in paths]
         if self.kind == "lab":
             classes = re.findall(r"\b[A-Z]\w*Test\b", f"{self.name} {self.command}")
             return [LAB_TESTS / f"{name}.java" for name in classes]

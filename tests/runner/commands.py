@@ -36,6 +36,7 @@ def command(suite: Suite, directory: Path, properties: list[str]) -> list[str]:
     return [
         "env", *(f"JAVA_HOME={jdk}" for jdk in jdks[:1]), "mvn", "-B", "-pl", str(suite.part),
         f"-Dtest.reports={directory}", f"-DtempDir=surefire-{suite.kind}-{suite.short_name}",
+        "-Daether.connector.resumeDownloads=false",  # Not safe for concurrent downloads.
         *(_lab_options(suite) if suite.kind == "lab" else _unit_options(suite)),
         *(f"-D{each}" for each in properties), "surefire:test",
     ]
@@ -50,7 +51,7 @@ def _unit_options(suite: Suite) -> list[str]:
     # Suites run side by side, so none may write classes. The empty phase `compile` only makes
     # Maven find those of the other parts.
     options = ["-am", "compile", "-Dmaven.main.skip", "-Dmaven.resources.skip"]
-    options += ["-Dtest.processes=3", "-Dsurefire.failIfNoSpecifiedTests=false"]
+    options += ["-Dsurefire.failIfNoSpecifiedTests=false"]
     if suite.filter:
         return [*options, f"-Dtest={suite.filter}"]
     tag = suite.short_name.partition("-")[2]

@@ -144,6 +144,7 @@ class Execution:
             return
         result = results.evaluate(suite, exit_code)
         result.log, result.commit, result.seconds = str(job.log), self.commit, round(job.seconds)
+        result.properties = self.properties
         if job.was_stopped:
             result.status, result.reason = "failed", "timed out"
         results.save(suite, result)

@@ -8,7 +8,8 @@ from .catalog import Suite
 from .results import Result
 
 LONG_SECONDS = 300
-NOISE = re.compile(r"\[INFO]|(\[ERROR])?\s*$|\tat (?!safekit)")  # Maven, and frames of libraries.
+# Lines of Maven and its JVM, and stack frames of libraries.
+NOISE = re.compile(r"\[INFO]|WARNING: |(\[ERROR])?\s*$|\tat (?!safekit)")
 
 
 def duration(seconds: float) -> str:
@@ -17,15 +18,15 @@ def duration(seconds: float) -> str:
 
 def _name(selector: str) -> str:
     name, _, only = selector.partition("#")
-    return f"{name} (part)" if only else name
+    return f"{name} (filtered)" if only else name
 
 
 def listing(suites: list[Suite], seconds: float) -> None:
-    print(f"{'SUITE':<38}{'AREA':<15}{'TIME':>6}  PREREQUISITES")
+    print(f"{'SUITE':<42}{'AREA':<15}{'TIME':>6}  PREREQUISITES")
     for suite in suites:
         name, time = _name(suite.selector), duration(suite.seconds)
-        print(f"{name:<38}{suite.area:<15}{time:>6} ", *suite.needs)
-    print(f"Suites: {len(suites)}. Estimated minutes, with parts in full: {seconds / 60:.0f}")
+        print(f"{name:<42}{suite.area:<15}{time:>6} ", *suite.needs)
+    print(f"Suites: {len(suites)}. Estimated minutes, ignoring filters: {seconds / 60:.0f}")
 
 
 def started(suite: Suite, log: Path) -> None:
@@ -49,14 +50,14 @@ def end_of_log(log: Path) -> None:
 def table(results: list[Result], commit: str) -> None:
     """Failures come last, where they stay on the screen."""
     order = ["passed", "skipped", "failed"]
-    print(f"\n{'RESULT':<9}{'SUITE':<38}{'TESTS':>5}{'TIME':>8}")
+    print(f"\n{'RESULT':<9}{'SUITE':<42}{'TESTS':>5}{'TIME':>8}")
     for result in sorted(results, key=lambda r: (order.index(r.status), r.selector)):
         if result.status != "passed":
             note = ": ".join(filter(None, (result.reason, result.log)))
         else:
             note = "" if result.commit == commit else f"at {result.commit}"
         time = duration(result.seconds) if result.status != "skipped" else ""
-        row = f"{result.status:<9}{_name(result.selector):<38}{result.tests or '':>5}{time:>8}"
+        row = f"{result.status:<9}{_name(result.selector):<42}{result.tests or '':>5}{time:>8}"
         print(f"{row}  {note}".rstrip())
         for status, tests in (("skipped", result.skipped_tests), ("failed", result.failed_tests)):
             for test in tests:

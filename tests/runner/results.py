@@ -21,12 +21,13 @@ class Result:
     commit: str = ""
     seconds: int = 0
     tests: int = 0
+    properties: list[str] = field(default_factory=list)
     failed_tests: list[str] = field(default_factory=list)
     skipped_tests: list[str] = field(default_factory=list)
 
 
 def directory(suite: Suite) -> Path:
-    """A part of a suite has its own directory, so that it never counts for the whole."""
+    """A filtered suite has its own directory, so that it never counts for the whole."""
     digest = hashlib.sha256(suite.filter.encode()).hexdigest()[:6]
     return RESULTS / (f"{suite.name}.{digest}" if suite.filter else suite.name)
 
@@ -44,8 +45,16 @@ def load() -> dict[str, Result]:
     return {result.selector: result for result in stored}
 
 
+def unfinished(suites: list[Suite], properties: list[str]) -> list[Suite]:
+    """Those that have not passed with these properties, or of which some tests have failed."""
+    stored = load().values()
+    passed = {r.selector for r in stored if r.status == "passed" and r.properties == properties}
+    passed -= {r.selector.partition("#")[0] for r in stored if r.status == "failed"}
+    return [suite for suite in suites if suite.selector not in passed]
+
+
 def forget(suite: Suite) -> None:
-    """Forgetting a whole suite includes its parts."""
+    """Forgetting a whole suite includes its filtered runs."""
     for pattern in (str(directory(suite)), f"{directory(suite)}.*"):
         for each in Path().glob(pattern):
             shutil.rmtree(each)
@@ -73,7 +82,8 @@ def _count(case: ElementTree.Element, result: Result) -> None:
     if owner.startswith("safekit."):
         owner = owner.rpartition(".")[2]
     for child in case:
-        message = " ".join((child.get("message") or child.text or "no reason given").split())
+        message = child.get("message") or (child.text or "").strip().partition("\n")[0]
+        message = " ".join(message.split()) or "no reason given"
         line = f"{owner}#{case.get('name')}: {message[:200]}"
         if child.tag == "skipped":
             result.skipped_tests.append(line)

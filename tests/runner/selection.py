@@ -23,7 +23,7 @@ def _by_name(catalog: Catalog, selector: str) -> list[Suite]:
         if fnmatchcase(suite.name, name) or fnmatchcase(suite.short_name, name)
     ]
     for suite in suites:
-        if only and suite.is_script and "FILTER" not in suite.command:
+        if only and not suite.takes_filter:
             raise Refusal(f"{suite.name} can only run as a whole: tests/run {suite.name}")
     found = [replace(suite, filter=only) for suite in suites]
     if name.endswith("Test"):
@@ -61,23 +61,22 @@ def by_changes(catalog: Catalog, paths: Iterable[str]) -> list[Suite]:
     relevance: dict[Suite, float] = defaultdict(float)
     for path in paths:
         within = {Path(path), *Path(path).parents}
-        areas = [
+        own = [suite for suite in catalog.suites if Path(path) in sources[suite]]
+        areas = [suite.area for suite in own] or [
             area
             for area, patterns in catalog.areas.items()
             if any(fnmatchcase(path, pattern) for pattern in patterns)
         ]
         # A file in no area is shared code, which may affect anything.
-        related = [s for s in catalog.suites if Path(path) in sources[s]] or [
-            s for s in catalog.suites if s.area in areas or not areas
-        ]
-        for group in (related, [s for s, part in unit_parts.items() if part in within]):
+        related = [suite for suite in catalog.suites if suite.area in areas or not areas]
+        for group in (own, related, [s for s, part in unit_parts.items() if part in within]):
             for suite in group:
                 relevance[suite] += 1 / len(group)
     return sorted(relevance, key=lambda suite: suite.cost / relevance[suite])
 
 
 def shard(suites: list[Suite], number: int, count: int) -> list[Suite]:
-    """One of `count` disjoint parts of similar cost, counted from 1."""
+    """One of `count` disjoint shards of similar cost, counted from 1."""
     shards: list[list[Suite]] = [[] for _ in range(count)]
     for suite in sorted(suites, key=lambda s: (-s.cost, s.name)):
         min(shards, key=lambda each: sum(s.cost for s in each)).append(suite)

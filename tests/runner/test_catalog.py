@@ -82,6 +82,10 @@ class CatalogTest(unittest.TestCase):
         commands = " ".join(suite.command for suite in by_names(catalog, ["applications/run-*"]))
         self.assertEqual({*scenarios} - {*re.findall(r"\w+", commands)}, {"cloud"})  # A helper.
 
+    def test_the_methods_in_maven_options_exist(self) -> None:
+        commands = " ".join(suite.command for suite in catalog.suites)
+        self.assertTrue(selected_tests(re.findall(r"\w+Test#[\w*]+", commands)))
+
     def test_sets_kinds_and_areas_have_different_names(self) -> None:
         names = [*catalog.sets, *catalog.kinds, *catalog.areas]
         self.assertCountEqual(names, set(names))

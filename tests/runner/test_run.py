@@ -10,7 +10,7 @@ from pathlib import Path
 CATALOG = """
 [suites]
 script/fails = 3 one : echo fails >>trace; echo the cause; test -e repaired
-script/passes = 2 one : echo passes >>trace
+script/passes = 2 one : echo passes >>trace; $FILTER
 script/waits = 1 two : [ ! -e repaired ] || exit 0;
     trap 'echo cleaned >>trace' EXIT; tail -f /dev/null & echo >ready; wait
 script/unprepared = 1 two missing : echo unprepared >>trace
@@ -75,6 +75,13 @@ class RunTest(unittest.TestCase):
         self.assertIn("1 passed, 0 failed, 1 skipped", output)
         (self.root / "repaired").touch()
         self.assertIn("2 passed", self.ends(self.start("--resume"), 0, "build"))
+
+    def test_a_pass_is_not_kept_for_other_properties_or_after_a_later_failure(self) -> None:
+        self.ends(self.start("passes", "-Drounds=1"), 0, "build passes")
+        self.ends(self.start("passes", "--resume"), 0, "build passes")
+        self.ends(self.start("passes#false", "-Dseed=7"), 1, "build passes")
+        self.assertIn("-Dseed=7", self.ends(self.start("--failed"), 1, "build passes"))
+        self.ends(self.start("passes", "--resume"), 0, "build passes")
 
     def test_a_missing_prerequisite_fails_the_run_but_not_the_other_suites(self) -> None:
         output = self.ends(self.start("unprepared", "passes"), 1, "build passes")
