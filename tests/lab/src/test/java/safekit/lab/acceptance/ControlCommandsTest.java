@@ -149,6 +149,7 @@ class ControlCommandsTest extends OnTwoNodes {
         assertThat(refused)
                 .returns(1, Outcome::exit)
                 .returns("Error: second refused: the peer is silent\n" + START_OTHER, Outcome::err);
+        node2.becomes("STOP NotReady");
         pair.lab().heal();
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import safekit.lab.host.Await;
+import safekit.lab.host.Cut;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
@@ -134,6 +136,21 @@ class MirrorTest extends OnTwoNodes {
         pair.paired();
         node1.sh("echo one > replicated/file1.txt").orThrow();
         assertThat(node2.sh("cat replicated/file1.txt").out()).isEqualTo("one\n");
+    }
+
+    @Test
+    void a_secondary_that_lacks_an_acknowledged_write_does_not_take_over() {
+        pair.paired();
+        pair.lab().cut(Cut.oneWay("node1", "node2").of(Cut.Traffic.FLOW));
+        node1.sh("echo one > replicated/acknowledged").orThrow();
+        node1.host().powerOff();
+        Await.until(
+                "the secondary waits or takes over",
+                PROGRESS,
+                () -> List.of("WAIT NotReady", "ALONE Ready").contains(node2.state()));
+        assertThat(node2.sh("ls replicated").orThrow().out()).doesNotContain("acknowledged");
+        pair.whole();
+        node2.neverLogged(ANY_START_PRIM);
     }
 
     @Test
