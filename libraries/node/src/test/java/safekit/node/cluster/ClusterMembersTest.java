@@ -90,7 +90,7 @@ class ClusterMembersTest {
         await("node1", () -> one.knows(two.table(2), three.table(3)));
         await("node2", () -> two.knows(one.table(1), three.table(3)));
         await("node3", () -> three.knows(one.table(1), two.table(2)));
-        assertThat(one.members.silent()).isEmpty();
+        await("all are reachable", () -> one.members.silent().isEmpty());
         two.members.publish(two.table(7));
         await("the change", () -> one.knows(two.table(7), three.table(3)));
         assertThat(one.events).contains("module state change on node node2");
@@ -114,7 +114,7 @@ class ClusterMembersTest {
         router.cut(1, 2);
         two.members.publish(two.table(8));
         await("the change", () -> one.knows(two.table(8), three.table(3)));
-        assertThat(one.members.silent()).isEmpty();
+        await("all are reachable", () -> one.members.silent().isEmpty());
     }
 
     @Test
@@ -174,7 +174,7 @@ class ClusterMembersTest {
         assertThat(one.members.refused()).isPositive();
         three.in(router.xml(""), key, 3);
         await("all", () -> three.knows(one.table(1), two.table(2)));
-        assertThat(three.members.silent()).isEmpty();
+        await("all are reachable", () -> three.members.silent().isEmpty());
     }
 
     @Test

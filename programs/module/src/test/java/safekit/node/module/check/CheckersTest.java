@@ -197,7 +197,7 @@ class CheckersTest {
 
     @Test
     void who_answers_slowly_does_not_hold_a_secured_test_for_ever() throws Exception {
-        Files.writeString(directory.resolve("cacert.crt"), "");
+        secureServer().stop(0); // Without its cacert.crt, the probe fails before the handshake.
         try (ServerSocket silent = listen();
                 var bench = new Bench(directory, timingOut(silent.getLocalPort(), true))) {
             bench.show(Bench.RUNNING);
