@@ -80,7 +80,8 @@ class Execution:
 
     def run(self, suites: list[Suite]) -> None:
         """Stores the result of each suite, unless an interruption or the deadline prevents it."""
-        waiting = sorted(self._prepare(suites), key=lambda suite: -suite.seconds)
+        # Wide suites go first, because narrow ones would take each slot that becomes free.
+        waiting = sorted(self._prepare(suites), key=lambda suite: (-suite.slots, -suite.seconds))
         total = len(waiting)
         running: dict[Suite, Job] = {}
         try:

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.core.ha.generation.SafetyRule;
 import safekit.sim.options.SimulationOptions;
 
+@Tag("extended")
 class FewestStepsTest {
     private static final SimulationOptions FAULTY =
             SimulationOptions.without(false, List.of(SafetyRule.NEW_ID_BEFORE_ALONE));
