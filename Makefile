@@ -1,4 +1,5 @@
 # One entry for everything; each target can be run alone. Needs root for what mounts or makes namespaces.
+# .mvn/maven.config turns off resumed downloads, which are not safe while several Mavens run.
 MVN := mvn -B -q
 # Expanded at each use, because packaging/prepare may install the JDK during this run.
 JDK25 = $(shell ls -d /usr/lib/jvm/*25* 2>/dev/null | head -n 1)
@@ -71,9 +72,14 @@ formatted:
 	JAVA_HOME=$(JDK25) $(MVN) spotless:check
 	$(NPM_RUN) formatted
 
-lint:
+.PHONY: lint-java lint-scripts
+lint: lint-scripts lint-java
+
+lint-java:
+	$(SIDE_BY_SIDE) -q -Plint test-compile
+
+lint-scripts:
 	packaging/prepare lint
-	$(SIDE_BY_SIDE) -Plint test-compile
 	$(NPM_RUN) typecheck
 	$(NPM_RUN) lint
 	tests/ansible/lint

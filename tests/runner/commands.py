@@ -36,7 +36,6 @@ def command(suite: Suite, directory: Path, properties: list[str]) -> list[str]:
     return [
         "env", *(f"JAVA_HOME={jdk}" for jdk in jdks[:1]), "mvn", "-B", "-pl", str(suite.part),
         f"-Dtest.reports={directory}", f"-DtempDir=surefire-{suite.kind}-{suite.short_name}",
-        "-Daether.connector.resumeDownloads=false",  # Not safe for concurrent downloads.
         *(_lab_options(suite) if suite.kind == "lab" else _unit_options(suite)),
         *(f"-D{each}" for each in properties), "surefire:test",
     ]
