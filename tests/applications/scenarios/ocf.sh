@@ -46,6 +46,14 @@ ocf_faults() {
     edit ocf 's/"symlink, .*faulty"/"test:faulty"/; /<var name="OCF_.*_.*" value/d
         s/<failover>/<failover period="1s" handle_time="1s">/; s/boot="on"/& maxloop="100"/'
     start_again
+    step "monitor: 2 fails over, and the former primary becomes the secondary"
+    inject "$primary" monitor 2
+    reaches "$secondary" ocf 'PRIM Ready' && reaches "$primary" ocf 'SECOND Ready'
+
+    # The other steps are about a module that stops, as those of earlier releases do.
+    logged stop.log on node1 safekit module stop -m ocf
+    edit ocf 's/ recovery="escalate"//; s/then stopstart()/then stop()/'
+    start_again
     for fault in 1 7 hang; do
         step "monitor: $fault restarts the resource"
         before=$(resource_pid "$primary")

@@ -26,7 +26,7 @@ test('from a typo to a serving pair', async ({ page }) => {
   await expect(problems).toContainText(ERROR);
   await review(page, 'repair-needed');
   await problems.getByRole('link', { name: 'Show the application log of node2' }).click();
-  await expect(page.getByRole('region', { name: 'postgresql.log' })).toContainText(ERROR);
+  await expect(page.getByRole('region', { name: 'postgresql-15-main.log' })).toContainText(ERROR);
   await review(page, 'application-log');
 
   await page.goBack();

@@ -39,11 +39,12 @@ public final class SafeKitCluster implements DatabaseCluster {
 
     private String configureScript(Node node) {
         // Without loop_interval="0", the fourth crash would cause a failover instead of a restart.
+        // Escalation ignores that setting, and would also delay the repeated restarts.
         return """
             set -e
             cd safekit/modules/%s
             sed -i 's|10.1.0.126|%s|; s|/srv/postgresql|%s|
-                s|<service |&loop_interval="0" |' conf/userconfig.xml
+                s| recovery="escalate"||; s|<service |&loop_interval="0" |' conf/userconfig.xml
             sed -i '1a date +%%s%%N >>%s' bin/stop_prim
             """
                 .formatted(node.module(), pair.virtualAddress(), node.replicated(), STOP_TIMES);

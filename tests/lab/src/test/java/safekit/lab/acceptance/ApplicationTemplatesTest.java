@@ -118,7 +118,12 @@ class ApplicationTemplatesTest extends OnServers {
         Node primary = module(node1, name, adapted);
         Node secondary = module(node3, name, adapted);
         primary.attempt("prim");
-        primary.logged("there is no database in <directory>").becomes("STOP NotReady");
+        primary.logged("there is no database in <directory>").becomes("ALONE Ready");
+        Await.until(
+                "waitstart reports the failed start",
+                PROGRESS,
+                () -> primary.attempt("waitstart").err().contains(name + " does not start"));
+        primary.stop().becomes("STOP NotReady");
         primary.host().exec("sh", "-ec", database.making(), "make", directory).orThrow();
         primary.prim().becomes("ALONE Ready");
         secondary.second().becomes("SECOND Ready");
@@ -193,7 +198,7 @@ class ApplicationTemplatesTest extends OnServers {
         first.host().kill(master);
         first.logged(
                 "Process nginx not running",
-                "Action stopstart called by errd",
+                "Action restart called by errd",
                 "Local state UP Ready");
         assertThat(master(first)).isNotEqualTo(master);
         allAnswer();

@@ -52,8 +52,12 @@ class StoppedServiceTest extends OnServers {
                 () -> node1.safekit("status").out().contains(problem));
 
         node2.order("errd", "on");
-        node2.logged("Service service1 not running", "Action stopstart called by errd");
-        node2.becomes("STOP NotReady");
+        node2.logged("Service service1 not running", "Action restart called by errd");
+        Await.until(
+                "node2 keeps retrying",
+                PROGRESS,
+                () -> node1.safekit("status").out().contains("service1 keeps failing on node2"));
+        node2.becomes("UP Ready");
         mosaicIsAnsweredBy("node1");
     }
 }
