@@ -141,9 +141,11 @@ class ClusterMembersTest {
         two.close();
         first.close();
         List<Passed> recorded = router.passedTo(1);
-        int silence = router.passed.size();
         TestMember again = node(1);
-        await("it speaks, so it hears", () -> router.passed.size() > silence);
+        // Not any datagram in the router: those of the closed members may still be on their way.
+        await(
+                "its first view, which follows the opening of its socket",
+                () -> again.events.size() == 2);
         for (Passed each : recorded) {
             // The first datagram may be new to this process; the second is not.
             long before = again.members.refused();
@@ -152,7 +154,7 @@ class ClusterMembersTest {
             await("it is refused", () -> again.members.refused() > before);
             assertThat(again.members.seesOthers()).isFalse();
         }
-        await("the view of a node alone", () -> again.events.size() == 2);
+        assertThat(again.events).as("no further view").hasSize(2);
         assertThat(again.members.seesOthers()).isFalse();
         assertThat(again.members.others()).isEmpty();
         together(again, node(2));
