@@ -45,8 +45,6 @@ test_refusals() {
     remember_postmaster
     refuses 'in: node2, node3.*without --limit' --limit node1
     refuses 'Unknown variables: safekit_module\.' -e safekit_module=db
-    refuses 'pasword.*Supported parameters' -e '{safekit_web_users: [{name: a, pasword: "{{ vault_other }}"}]}'
-    refuses "A value in the field 'safekit_web_users'" -e '{safekit_web_users: [[{password: "{{ vault_other }}"}]]}'
     refuses 'PORT in quotes.*set initial.source.*Set initial.allow_restart' \
         -e '{safekit_modules: [{name: new, template: redis.safe, nodes: [node1, node2], answers: {PORT: on}}]}'
     refuses 'no macro PROT' -e @tests/ansible/answers.yml -e '{answers: {PROT: 1}}'

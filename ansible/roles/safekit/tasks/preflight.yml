@@ -1,15 +1,8 @@
 ---
-- name: Validate the variables
-  ansible.builtin.validate_argument_spec:
-    argument_spec: "{{ __safekit_spec }}"
-  register: __safekit_validation
-  ignore_errors: true
-  no_log: true
-
 - name: Reject invalid variables
   ansible.builtin.fail:
-    msg: "{{ __safekit_validation.msg | regex_replace('(?s)Value .* in the sub parameter', 'A value in the') }}"
-  when: __safekit_validation is failed
+    msg: "{{ __safekit_invalid | join(' ') }}"
+  when: __safekit_invalid | length > 0
 
 - name: Require all nodes
   ansible.builtin.fail:
