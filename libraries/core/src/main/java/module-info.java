@@ -47,6 +47,7 @@ module safekit.core {
     exports safekit.core.ha.maxloop;
     exports safekit.core.ha.mirror;
     exports safekit.core.ha.protection;
+    exports safekit.core.ha.recovery;
     exports safekit.core.ha.release;
     exports safekit.core.ha.script;
     exports safekit.core.protocol.bytes;

@@ -1,0 +1,28 @@
+package safekit.core.ha.recovery;
+
+/**
+ * A part of the application that does not work.
+ *
+ * @param subject the resource of a process or checker, a failover rule, or a start script
+ */
+public record Failure(String subject, Remedy remedy) {
+    /** What may help. */
+    public enum Remedy {
+        /** Clients are served without this part, so it is never worth a failover. */
+        RESTART_ONLY,
+        RESTART_FIRST,
+        FAILOVER_FIRST,
+        /**
+         * The application answers with an error. A restart would only interrupt what still works.
+         */
+        FAILOVER_ONLY
+    }
+
+    public boolean affectsClients() {
+        return remedy != Remedy.RESTART_ONLY;
+    }
+
+    boolean isOfStartScript() {
+        return subject.startsWith("start_");
+    }
+}
