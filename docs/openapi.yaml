@@ -4274,6 +4274,9 @@ paths:
                 ports:
                   type: string
                   description: 'For mirror.safe: the TCP ports to check, each as PORT or ADDRESS:PORT, or none'
+                url:
+                  type: string
+                  description: A page of the application, which the module and its drills then request
                 drill:
                   type: string
                   description: 'Yes: run an isolated drill every night at 03:30; by default no'
@@ -4497,6 +4500,11 @@ paths:
       - name: ports
         in: query
         description: 'For mirror.safe: the TCP ports to check, each as PORT or ADDRESS:PORT, or none'
+        schema:
+          type: string
+      - name: url
+        in: query
+        description: A page of the application, which the module and its drills then request
         schema:
           type: string
       - name: drill
@@ -5277,6 +5285,101 @@ paths:
                 source:
                   type: string
                   description: The node whose files are kept, if both have files in an added directory
+                force:
+                  type: boolean
+                  description: Only warn of a change that is likely to cause an outage
+                seconds:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  default: 300
+                  description: Roll back if the application does not work after this time
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Carry out the plan without being asked
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/ChangePlan'
+                - $ref: '#/components/schemas/ChangePlan'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/update:
+    post:
+      operationId: postModuleUpdate
+      tags:
+      - modules
+      summary: Update a module to the current version of its template
+      description: It shows the differences, keeps your values and edits or names the conflict, then proceeds like module apply.
+      x-role: Admin
+      x-operation: module update
+      x-command: safekit module update -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                keep:
+                  type: array
+                  items:
+                    type: string
+                  description: Leave this file as it is, such as bin/start_prim; can be repeated
+                replace:
+                  type: array
+                  items:
+                    type: string
+                  description: Take the template's version of this script, without your edits; can be repeated
+                undo:
+                  type: boolean
+                  description: Undo the last update that was run on this node
                 force:
                   type: boolean
                   description: Only warn of a change that is likely to cause an outage
@@ -7531,6 +7634,11 @@ paths:
         description: The module
         schema:
           type: string
+      - name: slow
+        in: query
+        description: Compare at about a tenth of the speed
+        schema:
+          type: boolean
       responses:
         '200':
           description: The result
@@ -7538,6 +7646,79 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/VerificationReport'
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/rfsrepair:
+    post:
+      operationId: postModuleRfsrepair
+      tags:
+      - replication
+      summary: Replace the files that differ between the nodes with those of one node
+      description: If the source is the secondary, it becomes primary first. The other node does a full resync, during which it cannot take over, and saves what it replaces in its quarantine. Then the copies are compared again.
+      x-role: Admin
+      x-operation: rfsrepair
+      x-command: safekit rfsrepair -m AM --source node
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                source:
+                  type: string
+                  description: The node whose files are right
+                  examples:
+                  - example
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              required:
+              - source
+              additionalProperties: false
+            example:
+              source: example
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
         default:
           $ref: '#/components/responses/Problem'
   /modules/{module}/rfsdiff:
@@ -11493,6 +11674,7 @@ components:
           - SPLIT_BRAIN
           - GIVEN_UP
           - ADDED_DIRECTORY
+          - REPAIR
           - FIRST_RESYNC
         files:
           type: integer

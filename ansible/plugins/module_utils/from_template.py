@@ -9,7 +9,7 @@ from .permission import require_restart
 def create(safekit: SafeKit, module: Values) -> None:
     initial = module["initial"]
     words = [module["template"], "-m", module["name"], *settings({**initial["answers"], **module["answers"]})]
-    words += options(initial, "source", "services", "ports", "image", "commit")
+    words += options(initial, "source", "services", "ports", "url", "image", "commit")
     if module["mode"] == "mirror":
         words += ["--peer", next(node for node in module["nodes"] if node != initial["source"])]
     if module["virtual_ip"]:
@@ -26,6 +26,11 @@ def create(safekit: SafeKit, module: Values) -> None:
 def update(safekit: SafeKit, module: Values, allow_restart: bool) -> None:
     name = module["name"]
     plans = []
+    if module["update"]:
+        command = ["module", "update", "-m", name]
+        plan = safekit.query(*command, "--dry-run")
+        # The further lines quote the module's files, which may hold secrets.
+        plans.append((command, {**plan, "changes": plan["changes"][:1]}))
     if module["virtual_ip"]:
         command = ["module", "set-vip", module["virtual_ip"], "-m", name]
         plans.append((command, safekit.query(*command, "--dry-run")))

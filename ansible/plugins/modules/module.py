@@ -13,11 +13,11 @@ from ..module_utils.protection import ARBITER, BACKUP, require_no_backups, set_a
 
 INITIAL = dict(
     source=TEXT, allow_restart=FLAG, answers=MAPPING, password=SECRET,
-    directories=TEXTS, services=TEXTS, ports=TEXTS, image=TEXT, commit=TEXT, drill=FLAG,
+    directories=TEXTS, services=TEXTS, ports=TEXTS, url=TEXT, image=TEXT, commit=TEXT, drill=FLAG,
 )
 DEFINITION = dict(
     name=REQUIRED, mode=dict(default="mirror"), nodes=TEXTS, initial=dict(type="dict", options=INITIAL),
-    template=TEXT, virtual_ip=TEXT, answers=MAPPING, files=MAPPING, arbiter=ARBITER, backup=BACKUP,
+    template=TEXT, update=FLAG, virtual_ip=TEXT, answers=MAPPING, files=MAPPING, arbiter=ARBITER, backup=BACKUP,
 )
 
 

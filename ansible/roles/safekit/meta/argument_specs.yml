@@ -42,6 +42,7 @@ argument_specs:
           mode: { description: The kind of module., choices: [mirror, farm, light], default: mirror }
           nodes: { description: The inventory names of its nodes. All nodes by default., type: list, elements: str }
           template: { description: The name of a template or its path on the nodes. Used only to create the module. }
+          update: { description: Update the module whenever its template has changed., type: bool }
           virtual_ip: { description: The virtual IP address for a template. }
           answers: { description: The answers for a template that are macros in userconfig.xml., type: dict }
           files: { description: The text of conf/userconfig.xml and of the scripts by their paths., type: dict }
@@ -56,6 +57,7 @@ argument_specs:
               directories: { description: The directories to replicate., type: list, elements: str }
               services: { description: The systemd services of the application., type: list, elements: str }
               ports: { description: The TCP ports to check., type: list, elements: str }
+              url: { description: The URL of a page to check. }
               image: { description: The size of an image for each directory. }
               commit: { description: The commit mode., choices: [write, sync] }
               drill: { description: Run an isolated drill every night., type: bool }

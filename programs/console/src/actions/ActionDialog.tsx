@@ -61,7 +61,7 @@ function Confirmation(props: Props & { current?: ModuleView; onReview: () => voi
   const hasChanged = (seen && expectedStates(seen)) !== (current && expectedStates(current));
   const effects = effectsOf(action, seen);
   const peer = formatList(nodeNames(seen?.nodes ?? []).filter((each) => each !== node));
-  const names = { module, node, peer };
+  const names = { module, node, peer, paths: formatList([...new Set(seen?.unreplicated)]) };
   const title = module && node ? t('title', { module, action: label }) : label;
   const commands = commandsOf(action, seen).map((words) => commandLine(...words));
   return (

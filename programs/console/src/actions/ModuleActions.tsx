@@ -21,6 +21,8 @@ export function ModuleActions({ view, isCompact }: { view: ModuleView; isCompact
   const changes = [
     ...(view.layout?.virtualIps.length ? [action('setVip')] : []),
     ...(view.layout?.replication ? [action('addDirectory')] : []),
+    action('update'),
+    action('undoUpdate'),
   ];
   const isNew = needsFirstStart(view);
   const work: Kind[] = [];

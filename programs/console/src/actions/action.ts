@@ -19,6 +19,8 @@ const COMMANDS = {
   setVip: 'module set-vip',
   addDirectory: 'module add-directory',
   applyEdits: 'module apply',
+  update: 'module update',
+  undoUpdate: 'module update --undo',
   maintenanceOn: 'maintenance on',
   maintenanceOff: 'maintenance off',
   checkerOn: 'checker on',
@@ -62,7 +64,7 @@ export interface Action {
 export const SWITCHES = ['checker', 'errd', 'failover', 'boot'] as const;
 
 /** The actions that change the configuration, and whose dialog shows a plan. */
-const CHANGES = ['setVip', 'addDirectory', 'applyEdits'] as const;
+const CHANGES = ['setVip', 'addDirectory', 'applyEdits', 'update', 'undoUpdate'] as const;
 
 export type ChangeKind = (typeof CHANGES)[number];
 
@@ -173,7 +175,7 @@ export function obstacleTo({ kind, node }: Action, view?: ModuleView): Obstacle 
         unless(others.some(isActive), 'noPrimary')
       );
     case 'repair':
-      return unless(!view.nodes.some(isActive), 'notStopped');
+      return unless(view.keepsFailing === true || !view.nodes.some(isActive), 'notStopped');
     case 'startAll':
       return unless(
         view.isUnderRepair || view.nodes.some((each) => isIn(each, 'STOP')),

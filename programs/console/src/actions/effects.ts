@@ -36,6 +36,7 @@ export function effectsOf({ kind, node }: Action, view?: ModuleView): Effects {
     case 'restart':
       return { service: isActive(target) ? 'restart' : 'restartSecondary', data: 'none' };
     case 'swap':
+      if (view?.unreplicated?.length) return { service: kind, data: 'leftBehind', risk: 'outage' };
       return withData({ service: 'swap', data: view?.report?.safe === false ? 'unsafe' : 'same' });
     case 'prim':
       return withData(primEffects(target, others, isOutdated));
@@ -55,6 +56,8 @@ export function effectsOf({ kind, node }: Action, view?: ModuleView): Effects {
     case 'setVip':
     case 'addDirectory':
     case 'applyEdits':
+    case 'update':
+    case 'undoUpdate':
     case 'stopAll':
       return { service: 'stopAll', data: 'none', risk: 'outage' };
     case 'repair':
@@ -124,6 +127,8 @@ function stopEffects(
   if (view?.report?.safe === false) {
     return { service: 'stopPrimaryUnsafe', data: 'unsafe', risk: 'outage' };
   }
+  if (view?.unreplicated?.length)
+    return { service: 'stopPrimaryUnsafe', data: 'leftBehind', risk: 'outage' };
   // A problem can be a failed health check, which the report of the data does not reflect.
   return view?.level === 'well'
     ? { service: 'stopPrimary', data: 'oneCopy' }

@@ -62,7 +62,8 @@ export async function launch(request: Promise<{ data?: Job }>, receiver: string,
 
 /** These actions apply to all nodes, but only a node that has the module can run them. */
 export function receiverOf({ kind, node }: Action, view?: ModuleView): string {
-  if (!view || node || !/^maintenance|Arbiter$|^setVip|^addDirectory/.test(kind)) return node;
+  if (!view || node || !/^maintenance|Arbiter$|^setVip|^addDirectory|[uU]pdate$/.test(kind))
+    return node;
   const able = nodeNames(view.nodes.filter((each) => each.isReachable));
   return able.find((name) => via(name) === undefined) ?? able[0] ?? node;
 }

@@ -1,5 +1,7 @@
 import {
   Alert,
+  CodeBlock,
+  CodeBlockCode,
   FormGroup,
   FormSelect,
   FormSelectOption,
@@ -45,6 +47,8 @@ export function ChangeDialog({ action, onClose }: Props) {
   const command = commandOf(change);
   // A plan is valid only for the input from which it was made.
   const plan = checked?.command === command ? checked.plan : undefined;
+  const needsValue = kind === 'setVip' || kind === 'addDirectory';
+  const isUpdate = kind === 'update' || kind === 'undoUpdate';
   const title = t(`actions:label.${kind}`);
   const run = async () => {
     if (plan) await launch(post(change, node, false) as Promise<{ data?: Job }>, node, title);
@@ -55,12 +59,13 @@ export function ChangeDialog({ action, onClose }: Props) {
       title={title}
       confirm={plan ? t(plan.active.length > 0 ? 'restart' : 'apply', { module }) : t('showPlan')}
       command={{ text: command, node }}
-      isDisabled={(kind !== 'applyEdits' && !change.value) || plan?.outcome === 'UNCHANGED'}
+      isDisabled={(needsValue && !change.value) || plan?.outcome === 'UNCHANGED'}
+      isWide={isUpdate}
       staysOpen={!plan}
       run={run}
       onClose={onClose}
     >
-      {kind !== 'applyEdits' && (
+      {needsValue && (
         <>
           <Field
             autoFocus
@@ -81,6 +86,11 @@ export function ChangeDialog({ action, onClose }: Props) {
             </FormSelect>
           </FormGroup>
         </>
+      )}
+      {isUpdate && plan && plan.changes.length > 1 && (
+        <CodeBlock>
+          <CodeBlockCode>{plan.changes.slice(1).join('\n')}</CodeBlockCode>
+        </CodeBlock>
       )}
       {plan && <Steps plan={plan} />}
     </ConfirmDialog>

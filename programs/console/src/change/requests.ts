@@ -30,6 +30,12 @@ export function post({ kind, module, value, choice }: Change, node: string, dryR
       });
     case 'applyEdits':
       return client.POST('/modules/{module}/apply', { params, body: mode });
+    case 'update':
+    case 'undoUpdate':
+      return client.POST('/modules/{module}/update', {
+        params,
+        body: { ...mode, undo: kind === 'undoUpdate' },
+      });
   }
 }
 
@@ -38,6 +44,8 @@ export function commandOf({ kind, module, value, choice }: Change): string {
     setVip: ['set-vip', value || 'ADDRESS'],
     addDirectory: ['add-directory', value || 'DIRECTORY'],
     applyEdits: ['apply'],
+    update: ['update'],
+    undoUpdate: ['update', '--undo'],
   }[kind];
   const option = choice ? [kind === 'setVip' ? '--replace' : '--source', choice] : [];
   return commandLine('safekit', 'module', ...words, '-m', module, ...option);

@@ -108,6 +108,18 @@ function LastPass({ isolated }: { isolated: boolean }) {
     (each) => each.module === module,
   );
   if (!pass) return null;
+  const active = status?.modules.find((each) => each.module === module)?.serving ?? [];
+  if ('node' in pass && active.includes(pass.node)) {
+    return (
+      <Alert
+        variant="warning"
+        isInline
+        isPlain
+        component="p"
+        title={t('untested', { node: pass.node })}
+      />
+    );
+  }
   const changed = 'configurationChanged' in pass && pass.configurationChanged;
   return (
     <Alert

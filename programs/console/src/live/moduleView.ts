@@ -35,6 +35,10 @@ export interface ModuleView {
   level: string;
   isInMaintenance: boolean;
   isUnderRepair: boolean;
+  /** Restarts do not bring the application back, and the module keeps trying. */
+  keepsFailing?: boolean;
+  /** Where the application has data that a switchover would leave behind. */
+  unreplicated?: string[];
   /** A start script has failed, so the application may not be running. */
   hasFailedStart: boolean;
   /** While the event stream is interrupted: when the connected node was last heard. */
@@ -42,7 +46,7 @@ export interface ModuleView {
 }
 
 /** The resources of checkers, and of monitored processes and services. */
-export const CHECKER = /^(tcp|ping|intf|ip|module|custom|proc)\./;
+export const CHECKER = /^(tcp|http|ping|intf|ip|module|custom|proc)\./;
 
 const DRAWN =
   /^(vip\.assigned$|heartbeat\.|usersetting\.|farm\..*_0$|rfs\.(degraded|rei_progress|rei_eta|unreplicated_bytes)$)/;
@@ -92,6 +96,12 @@ export function moduleView(
       (each) => each.module === module && each.suspension?.kind === 'maintenance',
     ),
     isUnderRepair: status.matters.some((each) => each.module === module && each.code === 'REPAIR'),
+    keepsFailing: status.matters.some(
+      (each) => each.module === module && each.code === 'APPLICATION_FAILING',
+    ),
+    unreplicated: status.matters
+      .filter((each) => each.module === module && each.code === 'DATA_NOT_REPLICATED')
+      .map((each) => each.item),
     hasFailedStart: failedStarts(module, status).length > 0,
     staleSince: live.staleSince,
   };

@@ -25,7 +25,7 @@ import { type Assumption, type Question, questionOf, wordsOf } from './whatif';
 const BLANK: Assumption = { resource: '', value: 'down', isRemote: false };
 
 /** The classes of the checkers that come with a failover rule. */
-const WITH_RULES = ['tcp', 'ping', 'intf', 'ip', 'module', 'custom'];
+const WITH_RULES = ['tcp', 'http', 'ping', 'intf', 'ip', 'module', 'custom'];
 
 export function WhatIfTab() {
   const { t } = useTranslation('module');

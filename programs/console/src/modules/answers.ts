@@ -42,8 +42,8 @@ export function withProposals(answers: Answers, questions: Question[]): Answers 
 }
 
 export function initRequest(template: string, answers: Answers) {
-  const { module, node, code, peer, arbiter, ip, password, commit, ports, drill } = answers;
-  const options = { module, node, code, peer, arbiter, ip, password, commit, ports, drill };
+  const { module, node, code, peer, arbiter, ip, password, commit, ports, url, drill } = answers;
+  const options = { module, node, code, peer, arbiter, ip, password, commit, ports, url, drill };
   return { ...questionsRequest(template, answers), ...options, set: settingsOf(answers) };
 }
 

@@ -56,6 +56,7 @@ const CLASSES = {
   intf: 'checkers',
   ip: 'checkers',
   tcp: 'checkers',
+  http: 'checkers',
   ping: 'checkers',
   module: 'checkers',
   custom: 'checkers',

@@ -146,10 +146,10 @@ public final class ReplicationEngine implements AutoCloseable {
         begin();
     }
 
-    private String verify() {
+    private String verify(boolean slow) {
         return secondary.isFrozen()
                 ? "a backup is running"
-                : verifications.request(connection.current(), secondarySession);
+                : verifications.request(connection.current(), secondarySession, slow);
     }
 
     private void begin() {

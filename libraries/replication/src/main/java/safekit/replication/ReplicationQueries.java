@@ -1,7 +1,7 @@
 package safekit.replication;
 
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.replication.Extents;
 import safekit.replication.primary.ChangeLog;
@@ -20,7 +20,7 @@ public final class ReplicationQueries {
     private final ChangeLog log;
     private final Resync resync;
     private final Verifications verifications;
-    private final Supplier<String> verify;
+    private final Function<Boolean, String> verify;
     private final ResyncEstimator estimate;
 
     /** Whether the size of the current verification is being counted, or has been. */
@@ -35,7 +35,7 @@ public final class ReplicationQueries {
             ChangeLog log,
             Resync resync,
             Verifications verifications,
-            Supplier<String> verify) {
+            Function<Boolean, String> verify) {
         this.sender = sender;
         this.log = log;
         this.resync = resync;
@@ -60,9 +60,9 @@ public final class ReplicationQueries {
     }
 
     /** Asks the primary to compare everything. Returns why it cannot be asked, or an empty text. */
-    public String verify() {
+    public String verify(boolean slow) {
         counted.set(false);
-        return verify.get();
+        return verify.apply(slow);
     }
 
     /** How far the verification has come. The first call begins to count the files to compare. */

@@ -43,7 +43,7 @@ class VerifyTest {
 
     private static Verification verified(Pair pair) {
         ReplicationQueries secondary = pair.secondary.replication.inquiries();
-        assertThat(secondary.verify()).isEmpty();
+        assertThat(secondary.verify(false)).isEmpty();
         Host.until(() -> secondary.verification(0).phase() == Verification.Phase.DONE);
         return secondary.verification(0);
     }
@@ -186,12 +186,14 @@ class VerifyTest {
     @Test
     void only_a_secondary_verifies_and_the_end_of_the_session_ends_it() throws Exception {
         try (var pair = pair()) {
-            assertThat(pair.primary.replication.inquiries().verify()).contains("does not follow");
-            assertThat(pair.secondary.replication.inquiries().verify()).isEmpty();
+            assertThat(pair.primary.replication.inquiries().verify(false))
+                    .contains("does not follow");
+            assertThat(pair.secondary.replication.inquiries().verify(false)).isEmpty();
             pair.secondary.replication.endSession();
             Verification view = pair.secondary.replication.inquiries().verification(0);
             assertThat(view.phase()).isEqualTo(Verification.Phase.DONE);
-            assertThat(pair.secondary.replication.inquiries().verify()).contains("does not follow");
+            assertThat(pair.secondary.replication.inquiries().verify(false))
+                    .contains("does not follow");
         }
     }
 }

@@ -53,6 +53,20 @@ public final class ChangeOperations {
                     .asOption("--yes")
                     .described("carry out the plan without being asked");
 
+    public static final Parameter<List<String>> KEEP =
+            Parameter.list("keep")
+                    .asOption("--keep", "FILE...")
+                    .described("leave this file as it is, such as bin/start_prim; can be repeated");
+    public static final Parameter<List<String>> REPLACE_FILES =
+            Parameter.list("replace")
+                    .asOption("--replace", "FILE...")
+                    .described(
+                            "take the template's version of this script, without your edits; can be repeated");
+    public static final Parameter<Boolean> UNDO =
+            Parameter.flag("undo")
+                    .asOption("--undo")
+                    .described("undo the last update that was run on this node");
+
     public static final Operation<ChangePlan> APPLY =
             change("module apply", SOURCE, ModuleOperations.FORCE)
                     .summary(
@@ -60,6 +74,14 @@ public final class ChangeOperations {
                     .description(
                             "It shows its plan and asks. If the change needs a restart, it stops the module without a failover and starts it with the same primary. If the application does not start, it restores the previous configuration.")
                     .example("safekit module apply -m db", "apply the files in SAFE/modules/db")
+                    .add();
+
+    public static final Operation<ChangePlan> UPDATE =
+            change("module update", KEEP, REPLACE_FILES, UNDO, ModuleOperations.FORCE)
+                    .summary("update a module to the current version of its template")
+                    .description(
+                            "It shows the differences, keeps your values and edits or names the conflict, then proceeds like module apply.")
+                    .example("safekit module update -m db", "take the fixes of postgresql.safe")
                     .add();
 
     public static final Operation<ChangePlan> SET_VIP =

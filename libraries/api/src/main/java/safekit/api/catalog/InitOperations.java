@@ -68,6 +68,11 @@ public final class InitOperations {
                     .asOption("--ports", "port,port")
                     .described(
                             "for mirror.safe: the TCP ports to check, each as PORT or ADDRESS:PORT, or none");
+    public static final Parameter<String> URL =
+            Parameter.text("url")
+                    .asOption("--url", "url")
+                    .described(
+                            "a page of the application, which the module and its drills then request");
     public static final Parameter<String> DRILL =
             Parameter.text("drill")
                     .asOption("--drill", "answer")
@@ -142,6 +147,7 @@ public final class InitOperations {
         DIRECTORIES,
         SERVICES,
         PORTS,
+        URL,
         DRILL,
         SETTINGS,
         PASSWORD,

@@ -28,13 +28,39 @@ public final class ReplicationOperations {
                     .required()
                     .described("a name for the backup, the same on both nodes");
 
+    public static final Parameter<Boolean> SLOW =
+            Parameter.flag("slow")
+                    .asOption("--slow")
+                    .described("compare at about a tenth of the speed");
+    public static final Parameter<String> SOURCE =
+            ControlOperations.SOURCE.required().described("the node whose files are right");
+    public static final Parameter<String> DIFFERENCES =
+            Parameter.text("differences")
+                    .described("the first differences; none if the copies are equal");
+
     public static final Operation<VerificationReport> RFSVERIFY =
             SUBJECT.query("rfsverify", Role.CONTROL, VerificationReport.class)
                     .summary("compare the secondary's data with the primary's")
                     .description(
                             "Run it on the secondary; the application can keep writing. The exit code is 0 if the data is equal, 2 if it differs, and 1 if not everything could be compared.")
-                    .with(MODULE)
+                    .with(MODULE, SLOW)
                     .example("safekit rfsverify -m db", "check the replicated data")
+                    .add();
+
+    public static final Operation<Done> RFSREPAIR =
+            SUBJECT.action("rfsrepair", Role.ADMIN)
+                    .summary(
+                            "replace the files that differ between the nodes with those of one node")
+                    .description(
+                            "If the source is the secondary, it becomes primary first. The other node does a full resync, during which it cannot take over, and saves what it replaces in its quarantine. Then the copies are compared again.")
+                    .with(MODULE, SOURCE)
+                    .example("safekit rfsrepair --source node1 -m db", "keep the files of node1")
+                    .add();
+
+    public static final Operation<Done> VERIFIED =
+            SUBJECT.unauditedPeerAction("verification record")
+                    .summary("store the result of a comparison of the two copies")
+                    .with(MODULE, DIFFERENCES)
                     .add();
 
     public static final Operation<ResyncEstimate> RFSDIFF =

@@ -340,7 +340,8 @@ public record ClusterStatus(
             drills.forEach(each -> remarks.add(each.sentence()));
         }
         if (standbyStarts != null) {
-            standbyStarts.forEach(each -> remarks.add(each.sentence()));
+            standbyStarts.forEach(
+                    each -> remarks.add(each.sentence(isPrimary(each.module(), each.node()))));
         }
         new StatusText(
                         node,
@@ -370,5 +371,12 @@ public record ClusterStatus(
 
     private static <E extends Enum<E>> E constant(Class<E> type, String word) {
         return Enum.valueOf(type, word.toUpperCase(Locale.ROOT));
+    }
+
+    private boolean isPrimary(String module, String name) {
+        return modules.stream()
+                .filter(each -> each.module().equals(module))
+                .flatMap(each -> each.nodes().stream())
+                .anyMatch(each -> each.node().equals(name) && each.state().matches("PRIM|ALONE"));
     }
 }

@@ -61,6 +61,7 @@ final class ResourceLabels {
                     entry("intf", "Interface checker"),
                     entry("ip", "IP checker"),
                     entry("tcp", "TCP checker"),
+                    entry("http", "HTTP checker"),
                     entry("ping", "Ping checker"),
                     entry("module", "Module checker"),
                     entry("custom", "Custom checker"),

@@ -19,8 +19,10 @@ final class VocabularyTables {
             safe/service@defaultprim|text|alone|no|mirror only: which node is primary once both are running. `alone`: the node that was ALONE; a node name: that node, by an automatic switchover; `lastprim`: the returning node, if it was primary when it stopped
             safe/service@failover|`on`, `off`|on|no|mirror only. `off`: the secondary never takes over automatically. `safekit failover` changes this while the module runs
             safe/service@loop_interval|time in h or 0|24h|yes|period over which they are counted; `0` disables counting
-            safe/service@maxloop|0 to 1000000|3|yes|number of automatic actions (`restart`, `stopstart`, `wait`) allowed within `loop_interval`; the next one stops the module on this node
+            safe/service@maxloop|0 to 1000000|3|yes|number of automatic actions (`restart`, `stopstart`, `wait`) allowed within `loop_interval`; the next one stops the module on this node. With `recovery="escalate"`, the number of restarts before a failover
             safe/service@mode|`mirror`, `farm`, `light`|required|no|`mirror`: a primary and a secondary; `farm`: all nodes are active; `light`: a single, independent node
+            safe/service@recovery|`maxloop`, `escalate`|maxloop|yes|what happens when restarts do not help: the module stops on this node, or fails over and keeps retrying
+            safe/service@start_timeout|time in s|300s|yes|with `recovery="escalate"`: how long a starting application may make no progress
             safe/service/heart|||yes|failure detection between the two nodes
             safe/service/heart@port|1 to 65535|8887 + *n*|yes|UDP port of all heartbeats
             safe/service/heart@pulse|time in ms|700ms|yes|interval between heartbeats
@@ -121,6 +123,7 @@ final class VocabularyTables {
             safe/service/rfs@sendtimeout|time in s|30s|no|the primary continues alone if a packet cannot be sent for this long
             safe/service/rfs@syncat|five fields of a crontab, as '01 0 * * *'||no|the secondary resyncs only at these times
             safe/service/rfs@syncdelta|time in m or 0|0m|no|a node that cannot reach the other node may become primary if the two were in sync within this time, although it may be missing changes. Values up to `1m` disable this
+            safe/service/rfs@verify_days|0 to 3650|0|yes|days between two automatic verifications; 0: none
             safe/service/rfs@writeback|`on`, `off`|off|no|the kernel caches writes. This is faster, but a write is safe only after `fsync` or `close`
             safe/service/rfs/flow|||yes|the replication network; by default that of the heartbeat with `ident="flow"`, or else of the first heartbeat
             safe/service/rfs/flow@name|text||yes|a lan in cluster.xml; required unless `<server>` is used
@@ -220,6 +223,18 @@ final class VocabularyTables {
             safe/service/check/splitbrain@exec|`ping`|required|yes|the only allowed value
             safe/service/check/splitbrain@ident|name|required|yes|any name
             safe/service/check/splitbrain@when|`pre`||yes|the only allowed value
+            safe/service/check/http|||yes|checks a web application
+            safe/service/check/http@action|`stop`, `stopstart`, `restart`, `wait`, `noaction`|restart|yes|action when the check fails; `wait` by default with `when="pre"`
+            safe/service/check/http@ident|name|required|yes|name of the checker and of its resource
+            safe/service/check/http@when|`pre`, `prim`, `second`, `both`|required|yes|when the checker runs
+            safe/service/check/http/to|||yes|the page to request
+            safe/service/check/http/to@host|a host name such as www.example.com||yes|name for the Host header and the certificate, if it differs from that in the URL
+            safe/service/check/http/to@interval|time in s|10s|yes|time between two checks
+            safe/service/check/http/to@status|HTTP status codes such as 200 or 200-299,401|200-399|yes|statuses that count as success
+            safe/service/check/http/to@text|text||yes|text that the first MiB of the page must contain
+            safe/service/check/http/to@timeout|time in s|5s|yes|time allowed for the whole request
+            safe/service/check/http/to@url|a URL without a user or password, such as http://www.example.com/health|required|yes|address of the page, with http or https
+            safe/service/check/http/to@verify|`on`, `off`|on|yes|whether the certificate must be valid and issued by one of the system's CAs
             safe/service/failover|||no|contains the rules as text, in a CDATA section
             safe/service/failover@extends|`yes`, `no`|yes|no|`no`: omit the checkers' default rules
             safe/service/failover@handle_time|time in ms or 0|15000ms|no|a rule acts when its condition has been true for this long; a multiple of `period`

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
+import safekit.linux.process.Program;
 import safekit.linux.sys.Memory;
 import safekit.linux.sys.Scratch;
 
@@ -57,5 +60,35 @@ public record SecurityLabel(String text) {
     public boolean isNobodys() {
         String[] words = text.split(":", 4);
         return words.length > 2 && NOBODYS.contains(words[2]);
+    }
+
+    /**
+     * The label and path of a nearby subdirectory whose type differs, as far as a quick search
+     * finds one.
+     */
+    public Optional<String> otherTypeBelow(Path directory) throws IOException {
+        String type = text.replaceFirst("^[^:]*:[^:]*:([^:]*).*", "*:$1:*");
+        return Program.of(
+                        "find",
+                        directory + "/",
+                        "-xdev",
+                        "-maxdepth",
+                        "4",
+                        "-type",
+                        "d",
+                        "!",
+                        "-name",
+                        "lost+found",
+                        "!",
+                        "-context",
+                        type,
+                        "-printf",
+                        "%p (%Z)",
+                        "-quit")
+                .run(Duration.ofSeconds(5))
+                .stdout()
+                .tail()
+                .lines()
+                .findFirst();
     }
 }

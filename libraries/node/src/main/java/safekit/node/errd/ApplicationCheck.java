@@ -14,7 +14,9 @@ import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.config.module.service.Mode;
 import safekit.core.config.xml.Source;
+import safekit.core.diagnostics.problem.Impact;
 import safekit.core.diagnostics.problem.Problem;
+import safekit.core.diagnostics.problem.Severity;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.StoppedApplication;
 import safekit.core.diagnostics.status.StoppedApplication.Monitoring;
@@ -42,7 +44,7 @@ public final class ApplicationCheck {
     private final Set<String> units = ConcurrentHashMap.newKeySet();
 
     private volatile List<Expected> expected = List.of();
-    private ModuleConfig config;
+    private volatile ModuleConfig config;
     private List<Expected> configured;
     private boolean running;
     private boolean polled;
@@ -138,7 +140,11 @@ public final class ApplicationCheck {
             }
             // A stop script may have begun during the check.
             if (stopped != null && expected.contains(each)) {
-                problems.add(stopped.problem(module, application));
+                Problem problem = stopped.problem(module, application);
+                problems.add(
+                        config.isHelper(each.process())
+                                ? problem.with(Severity.WARNING).with(Impact.NONE)
+                                : problem);
             }
         }
         return problems;
@@ -160,7 +166,12 @@ public final class ApplicationCheck {
         } else if (each.monitoring() == Monitoring.NOT_CONFIGURED && !units.contains(name)) {
             return null;
         }
-        if (service.isActive()) {
+        boolean betweenRuns =
+                config.service().escalates()
+                        && service.exists()
+                        && service.requiredUnits().stream()
+                                .allMatch(unit -> unit.isActive() || unit.isBetweenRuns());
+        if (service.isActive() || betweenRuns) {
             notStarted.remove(name);
             return null;
         }
@@ -169,7 +180,8 @@ public final class ApplicationCheck {
         for (SystemdUnit unit : service.requiredUnits()) {
             if (unit.exists() && !unit.isActive()) {
                 String id = unit.id().isEmpty() ? name : unit.id();
-                Text finding = phrase("application.unitState", id, unit.state());
+                String state = unit.state() + (unit.hasFailed() ? " (" + unit.failure() + ")" : "");
+                Text finding = phrase("application.unitState", id, state);
                 return new StoppedApplication(each.process(), monitoring, finding, id);
             }
         }

@@ -2,7 +2,10 @@ package safekit.node.errd;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.linux.process.ProcessEntry;
 import safekit.linux.process.ProcessTable;
@@ -10,7 +13,18 @@ import safekit.linux.regex.BadExpression;
 
 /** Finds the living processes behind an element of {@code <errd>}. */
 public final class ApplicationProcesses {
+    private static final Set<String> OWN =
+            Set.of("safekit.node.admin.Main", "safekit.node.module.Main");
+
     private ApplicationProcesses() {}
+
+    /** Whether these processes are one application, and include none of SafeKit's own. */
+    public static boolean isUnambiguous(MonitoredProcess monitored, List<ProcessEntry> processes) {
+        Set<Integer> ids = processes.stream().map(ProcessEntry::id).collect(Collectors.toSet());
+        long roots = processes.stream().filter(each -> !ids.contains(each.parent())).count();
+        return (monitored.service() ? roots > 0 : roots == 1)
+                && processes.stream().allMatch(each -> Collections.disjoint(each.arguments(), OWN));
+    }
 
     /** For a service, these are the main processes of its units. */
     public static List<ProcessEntry> of(MonitoredProcess monitored) throws IOException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.Errd;
@@ -18,6 +19,14 @@ public final class ModuleServices {
     /** The services that the module's scripts start, in that order. */
     public static List<String> managed(@Nullable User user) {
         return user == null ? List.of() : user.services();
+    }
+
+    /** The {@link #managed} services, and the unit in which a template runs its server. */
+    public static List<String> started(@Nullable User user) {
+        return user == null
+                ? List.of()
+                : Stream.concat(user.services().stream(), user.words(User.REPLACES).stream())
+                        .toList();
     }
 
     /**
@@ -42,5 +51,38 @@ public final class ModuleServices {
             services.add(ResolvedService.of(Systemctl.SYSTEM, name));
         }
         return services;
+    }
+
+    /** Whether this monitored element is one of the {@link #managed} services. */
+    public static boolean manages(ModuleConfig config, MonitoredProcess process) {
+        return managed(config.user()).stream().anyMatch(process::isService);
+    }
+
+    /** Queues a restart, which systemd extends to the units that require this service. */
+    public static void restart(String name) throws IOException {
+        ResolvedService service = ResolvedService.of(Systemctl.SYSTEM, name);
+        // Of a wrapper with several workers, those that still run are left alone.
+        List<SystemdUnit> units =
+                service.requiredUnits().stream()
+                        .filter(unit -> service.isActive() || !unit.isActive())
+                        .toList();
+        for (SystemdUnit unit : units) {
+            if (unit.hasFailed()) {
+                // Otherwise its start limit could refuse the restart.
+                String _ = Systemctl.SYSTEM.run(List.of("reset-failed", "--", unit.id()));
+            }
+            String _ = Systemctl.SYSTEM.run(List.of("restart", "--no-block", "--", unit.id()));
+        }
+    }
+
+    /** Whether Podman has generated one of the {@link #managed} services from a Quadlet. */
+    public static boolean hasQuadlet(ModuleConfig config) throws IOException {
+        return Systemctl.SYSTEM.isBooted()
+                && Systemctl.SYSTEM.show(managed(config.user())).stream()
+                        .anyMatch(
+                                unit ->
+                                        unit.properties()
+                                                .getOrDefault("SourcePath", "")
+                                                .matches(".*\\.(container|kube|pod)"));
     }
 }

@@ -17,17 +17,23 @@ import safekit.linux.process.Program;
  *
  * @param running the number of processes; for a service, 1 or 0
  * @param targets what must be watched to notice a failure before the next poll
+ * @param starting whether it counts as running although systemd is still starting it
  */
-record Observation(int running, Presence presence, Subscription.Targets targets) {
+record Observation(int running, Presence presence, Subscription.Targets targets, boolean starting) {
     private static final int MAX_WATCHED_PROCESSES = 256;
     private static final Duration PID_FILE_TIMEOUT = Duration.ofSeconds(2);
 
-    static Observation of(ResolvedService service) {
+    static Observation of(ResolvedService service, boolean systemdFirst) {
+        Presence presence =
+                systemdFirst
+                        ? service.presence(SystemdUnit::presenceWithRestarts)
+                        : service.presence();
         List<String> units = service.requiredUnits().stream().map(SystemdUnit::id).toList();
         return new Observation(
-                service.isActiveOrStarting() ? 1 : 0,
-                service.presence(),
-                new Subscription.Targets(List.of(), units));
+                presence == Presence.RUNNING ? 1 : 0,
+                presence,
+                new Subscription.Targets(List.of(), units),
+                service.requiredUnits().stream().anyMatch(SystemdUnit::isStarting));
     }
 
     /**
@@ -46,7 +52,8 @@ record Observation(int running, Presence presence, Subscription.Targets targets)
         if (found.size() < process.required()) {
             presence = isStale(process.pidFile()) ? Presence.CRASHED : Presence.MISSING;
         }
-        return new Observation(found.size(), presence, new Subscription.Targets(oldest, List.of()));
+        return new Observation(
+                found.size(), presence, new Subscription.Targets(oldest, List.of()), false);
     }
 
     /**

@@ -15,6 +15,10 @@ import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.ha.checker.ProcessWatch;
 import safekit.core.ha.checker.Replacement;
+import safekit.core.ha.checker.RestartGrace;
+import safekit.core.ha.checker.RestartGrace.Presence;
+import safekit.core.ha.failover.Resources;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.process.ProcessEntry;
 import safekit.linux.process.ProcessTable;
 import safekit.linux.regex.BadExpression;
@@ -35,6 +39,7 @@ public final class ProcessMonitor implements AutoCloseable {
     private final Polls services;
     private final Executor eventLoop;
     private Errd errd;
+    private volatile boolean systemdFirst;
     private String unknown = "";
 
     /** Receives what the monitor finds. */
@@ -66,6 +71,11 @@ public final class ProcessMonitor implements AutoCloseable {
         private final MonitoredProcess process;
         private final ProcessFilter filter;
         private boolean closed;
+        private boolean starting;
+
+        /** Until then, systemd gets no more time for its own restarts, which have not helped. */
+        private Deadline probation = Deadline.after(Duration.ZERO);
+
         private long window;
         private ProcessWatch watch = ProcessWatch.BEGUN;
         private @Nullable Subscription subscription;
@@ -114,7 +124,7 @@ public final class ProcessMonitor implements AutoCloseable {
         entries = errd.processes().stream().map(Entry::new).toList();
         Duration cycle = errd.pollTimer();
         processes = new Polls("errd", cycle, this::processes, this, eventLoop);
-        services = new Polls("errd services", cycle, ProcessMonitor::services, this, eventLoop);
+        services = new Polls("errd services", cycle, this::services, this, eventLoop);
     }
 
     /**
@@ -150,8 +160,8 @@ public final class ProcessMonitor implements AutoCloseable {
     private void end(Entry entry) {
         polls(entry).window(entry.process, 0);
         entry.close();
-        String resource = resource(entry.process);
-        if (entries.stream().noneMatch(each -> resource(each.process).equals(resource))) {
+        String resource = entry.process.resource();
+        if (entries.stream().noneMatch(each -> each.process.resource().equals(resource))) {
             results.remove(resource);
         }
     }
@@ -171,18 +181,55 @@ public final class ProcessMonitor implements AutoCloseable {
             long window = number.applyAsLong(entry.process.activationClass());
             if (window != entry.window) {
                 entry.window = window;
-                entry.unsubscribe();
-                set(entry, ProcessWatch.BEGUN);
-                polls(entry).window(entry.process, window);
+                begin(entry);
             }
         }
+    }
+
+    /**
+     * Sets whether a service is left to systemd's {@code Restart=} even beyond the grace period.
+     */
+    public void setSystemdFirst(boolean on) {
+        systemdFirst = on;
+    }
+
+    /** Begins again with an element that is being restarted while its window stays open. */
+    public void restarted(MonitoredProcess process) {
+        Entry entry = entry(process);
+        if (entry != null) {
+            begin(entry);
+            entry.probation = Deadline.after(RestartGrace.STABLE);
+        }
+    }
+
+    private void begin(Entry entry) {
+        entry.unsubscribe();
+        set(entry, ProcessWatch.BEGUN);
+        polls(entry).window(entry.process, entry.window);
     }
 
     /** The resources of the elements that are monitored now and have an action. */
     public List<String> activeResources() {
         return entries.stream()
                 .filter(entry -> entry.window != 0 && !entry.process.action().equals("noaction"))
-                .map(entry -> resource(entry.process))
+                .map(entry -> entry.process.resource())
+                .toList();
+    }
+
+    /** The active elements with an action that are missing, or were not checked yet. */
+    public List<MonitoredProcess> unconfirmed() {
+        return entries.stream()
+                .filter(entry -> entry.window != 0 && !entry.process.action().equals("noaction"))
+                .filter(entry -> entry.watch.waiting() || !entry.watch.value().equals(Resources.UP))
+                .map(entry -> entry.process)
+                .toList();
+    }
+
+    /** The resources of the services that systemd was still starting at their last check. */
+    public List<String> starting() {
+        return entries.stream()
+                .filter(entry -> entry.window != 0 && entry.starting)
+                .map(entry -> entry.process.resource())
                 .toList();
     }
 
@@ -205,7 +252,7 @@ public final class ProcessMonitor implements AutoCloseable {
             text.append(
                     "%s %s %s class=%s action=%s atleast=%d atmax=%d%n"
                             .formatted(
-                                    resource(process),
+                                    process.resource(),
                                     entry.watch.value(),
                                     entry.window == 0 ? "inactive" : "active",
                                     process.activationClass(),
@@ -233,9 +280,11 @@ public final class ProcessMonitor implements AutoCloseable {
         return all;
     }
 
-    private static List<Observation> services(List<MonitoredProcess> wanted) throws IOException {
+    private List<Observation> services(List<MonitoredProcess> wanted) throws IOException {
         List<String> names = wanted.stream().map(MonitoredProcess::name).toList();
-        return ModuleServices.resolve(names).stream().map(Observation::of).toList();
+        return ModuleServices.resolve(names).stream()
+                .map(each -> Observation.of(each, systemdFirst))
+                .toList();
     }
 
     /** The entry of this element; null when it is not monitored any more. */
@@ -256,6 +305,7 @@ public final class ProcessMonitor implements AutoCloseable {
                 || (early && !entry.watch.acceptsEarlyCheck())) {
             return;
         }
+        entry.starting = found.starting();
         ProcessWatch before = entry.watch;
         if (errd.isImmediate()) {
             set(
@@ -263,7 +313,10 @@ public final class ProcessMonitor implements AutoCloseable {
                     before.countedWithGrace(
                             process,
                             found.running(),
-                            found.presence(),
+                            found.presence() == Presence.AUTO_RESTART
+                                            && !entry.probation.hasPassed()
+                                    ? Presence.CRASHED
+                                    : found.presence(),
                             errd.restartGrace(),
                             System.nanoTime()));
             arrangeNextCheck(entry, found.targets());
@@ -308,11 +361,7 @@ public final class ProcessMonitor implements AutoCloseable {
 
     private void set(Entry entry, ProcessWatch watch) {
         entry.watch = watch;
-        results.set(resource(entry.process), watch.value());
-    }
-
-    private static String resource(MonitoredProcess process) {
-        return "proc." + process.name();
+        results.set(entry.process.resource(), watch.value());
     }
 
     void countFailed(String why) {

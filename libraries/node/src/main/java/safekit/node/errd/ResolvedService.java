@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import safekit.core.ha.checker.RestartGrace.Presence;
 
@@ -129,15 +130,14 @@ public record ResolvedService(
         return !units.isEmpty() && requiredUnits().stream().allMatch(SystemdUnit::isActive);
     }
 
-    /** Whether all required units are active or starting, so that there is nothing to repair. */
-    public boolean isActiveOrStarting() {
-        return presence() == Presence.RUNNING;
-    }
-
     /** The prevailing state among the required units. */
     Presence presence() {
+        return presence(SystemdUnit::presence);
+    }
+
+    Presence presence(Function<SystemdUnit, Presence> ofUnit) {
         return requiredUnits().stream()
-                .map(SystemdUnit::presence)
+                .map(ofUnit)
                 .max(Comparator.naturalOrder())
                 .orElse(Presence.MISSING);
     }

@@ -11,7 +11,7 @@ import safekit.core.ha.checker.RestartGrace.Presence;
 /** One unit as {@code systemctl show} describes it. A property that is missing is empty. */
 public record SystemdUnit(Map<String, String> properties) {
     static final String PROPERTIES =
-            "Id,LoadState,ActiveState,SubState,UnitFileState,FragmentPath,MainPID,Job,"
+            "Id,LoadState,ActiveState,SubState,UnitFileState,FragmentPath,SourcePath,Where,MainPID,Job,"
                     + "ConsistsOf,PropagatesStopTo,Wants,Requires,TriggeredBy,Before,"
                     + "ConditionResult,ConditionTimestampMonotonic,Result,Restart,ExecMainStatus";
 
@@ -67,8 +67,38 @@ public record SystemdUnit(Map<String, String> properties) {
 
     /** Whether the unit is starting. The pause between a crash and the next attempt is no start. */
     public boolean isStarting() {
-        return property("ActiveState").equals("activating")
-                && !property("SubState").startsWith("auto-restart");
+        return property("ActiveState").equals("activating") && !awaitsRestart();
+    }
+
+    /** Whether it has exited successfully and systemd will run it again, as job runners do. */
+    public boolean isBetweenRuns() {
+        return awaitsRestart() && !hasFailed();
+    }
+
+    private boolean awaitsRestart() {
+        return property("SubState").startsWith("auto-restart");
+    }
+
+    boolean isStopping() {
+        return property("ActiveState").equals("deactivating");
+    }
+
+    /** Whether its last run or start has ended with an error. */
+    public boolean hasFailed() {
+        return !Set.of("", "success").contains(property("Result"));
+    }
+
+    /** How it has failed, such as {@code exit-code, status 3}. */
+    public String failure() {
+        return property("Result") + ", status " + property("ExecMainStatus");
+    }
+
+    /** Like {@link #presence}, but leaves the unit to systemd while that restarts it. */
+    Presence presenceWithRestarts() {
+        if (awaitsRestart()) {
+            return hasFailed() ? Presence.AUTO_RESTART : Presence.RUNNING;
+        }
+        return presence();
     }
 
     /** Whether the unit runs, and if not, whether it may come back without our help. */
@@ -77,7 +107,7 @@ public record SystemdUnit(Map<String, String> properties) {
             return Presence.RUNNING;
         }
         // A job can be queued during the pause before an automatic restart.
-        if (hasJob() && !property("SubState").startsWith("auto-restart")) {
+        if (hasJob() && !awaitsRestart()) {
             return Presence.PENDING_JOB;
         }
         // A requested stop can also leave a unit failed, and a start may follow it.

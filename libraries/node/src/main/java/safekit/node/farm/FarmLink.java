@@ -39,6 +39,7 @@ final class FarmLink implements MembershipTransport.Listener {
     private final PinnedConnectionExchange exchange;
     private final Map<Integer, List<Neighbour>> places = new TreeMap<>();
     private volatile long living;
+    private volatile long members;
 
     /** Nodes and reasons that were already logged. Only for the transport's thread. */
     private final Set<String> logged = new HashSet<>();
@@ -87,6 +88,10 @@ final class FarmLink implements MembershipTransport.Listener {
         return setup.names(living & ~(1L << setup.self()));
     }
 
+    boolean othersHaveTraffic() {
+        return (members & living & ~(1L << setup.self())) != 0;
+    }
+
     /** Stops sending and frees the ports. */
     void close() {
         search.close();
@@ -112,6 +117,7 @@ final class FarmLink implements MembershipTransport.Listener {
 
     @Override
     public void install(View view, long alive) {
+        members = view.members();
         balancer.install(view, alive);
     }
 

@@ -143,6 +143,16 @@ public final class FarmTraffic {
         return link.living();
     }
 
+    /** Whether another node has a share of the traffic. */
+    public boolean othersHaveTraffic() {
+        return link.othersHaveTraffic();
+    }
+
+    /** The position of this node in the farm, from 0. */
+    public int position() {
+        return setup.self();
+    }
+
     private synchronized void share(boolean on) {
         sharing = on;
         link.transport().open(on);

@@ -19,6 +19,11 @@ public record ProblemFile(Path file) {
         return new ProblemFile(module.userVar().resolve("stop.causes"));
     }
 
+    /** What the last complete comparison of the two copies has found; both nodes have it. */
+    public static ProblemFile differences(ModuleHome module) {
+        return new ProblemFile(module.userVar().resolve("copies.differ"));
+    }
+
     public List<Problem> read() throws IOException {
         try {
             return ProblemCodec.parseAll(

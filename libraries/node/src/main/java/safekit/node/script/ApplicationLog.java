@@ -14,16 +14,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.api.monitoring.ApplicationLogs.Log;
-import safekit.core.config.module.application.ScriptReader;
-import safekit.core.config.module.application.User;
 import safekit.core.diagnostics.message.ErrorLines;
 import safekit.core.diagnostics.support.Redactor;
 import safekit.linux.process.Program;
-import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;
+import safekit.node.errd.SystemdUnit;
 import safekit.node.home.ModuleHome;
 
 /**
@@ -68,16 +67,47 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment) {
     public Mark mark() {
         Instant now = Instant.now();
         var sizes = new HashMap<String, Long>();
-        list().files().forEach(file -> sizes.put(file.path(), file.size()));
+        list(services()).files().forEach(file -> sizes.put(file.path(), file.size()));
         return new Mark(now, sizes);
     }
 
     /** The errors that the readable logs have gained, as one line; empty if there are none. */
     public String errorsSince(Mark mark) {
         var lines = new ArrayList<String>();
-        read(mark, Integer.MAX_VALUE).forEach(log -> lines.addAll(log.lines()));
+        Map<String, String> failed = failedServices();
+        // What the other services have logged meanwhile explains nothing.
+        read(mark, Integer.MAX_VALUE, failed.isEmpty() ? services() : List.copyOf(failed.keySet()))
+                .forEach(log -> lines.addAll(log.lines()));
+        lines.replaceAll(ErrorLines::withoutRequest);
         lines.removeIf(ErrorLines::concernsClient);
-        return ErrorLines.quote(String.join("\n", lines));
+        return Stream.concat(
+                        Stream.of(ErrorLines.quote(String.join("\n", lines))),
+                        failed.values().stream())
+                .filter(each -> !each.isEmpty())
+                .collect(Collectors.joining(" / "));
+    }
+
+    private List<String> services() {
+        return Systemctl.SYSTEM.isBooted() ? ScriptServices.units(environment) : List.of();
+    }
+
+    /** The services whose last run has failed, each with its exit status. */
+    private Map<String, String> failedServices() {
+        var failed = new LinkedHashMap<String, String>();
+        for (String name : services()) {
+            try {
+                ResolvedService.of(Systemctl.SYSTEM, name).requiredUnits().stream()
+                        .filter(SystemdUnit::hasFailed)
+                        .forEach(
+                                unit ->
+                                        failed.put(
+                                                name,
+                                                unit.id() + " failed (" + unit.failure() + ")"));
+            } catch (IOException e) {
+                failed.put(name, name + ": " + e.getMessage());
+            }
+        }
+        return failed;
     }
 
     /** The last lines of each log. */
@@ -95,12 +125,18 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment) {
 
     /** The last lines that each log has gained. */
     public List<Log> read(Mark since, int lines) {
-        Listing listing = list();
+        return read(since, lines, services());
+    }
+
+    private List<Log> read(Mark since, int lines, List<String> services) {
+        Listing listing = list(services);
         var logs = new ArrayList<>(listing.failures());
-        List<String> services = ScriptReader.words(environment.getOrDefault(User.SERVICES, ""));
-        if (!services.isEmpty() && Systemctl.SYSTEM.isBooted()) {
-            String source = "journal: " + String.join(", ", services);
-            logs.add(read(source, lines, () -> journal(services, since.time(), lines)));
+        for (String service : services) {
+            logs.add(
+                    read(
+                            "journal: " + service,
+                            lines,
+                            () -> journal(service, since.time(), lines)));
         }
         for (LogFile file : listing.files()) {
             long offset = since.sizes().getOrDefault(file.path(), 0L);
@@ -119,17 +155,15 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment) {
         }
     }
 
-    private static String journal(List<String> services, Instant since, int lines)
-            throws IOException {
+    private static String journal(String name, Instant since, int lines) throws IOException {
         var command = new ArrayList<>(List.of("journalctl", "--quiet", "--output=short-iso"));
         command.add("--lines=" + Math.min(lines, MAX_JOURNAL_LINES));
         if (since.isAfter(Instant.EPOCH)) {
             command.add("--since=@" + since.getEpochSecond());
         }
-        for (ResolvedService service : ModuleServices.resolve(services)) {
-            command.add("--unit=" + service.realName());
-            service.workers().forEach(unit -> command.add("--unit=" + unit.id()));
-        }
+        ResolvedService service = ResolvedService.of(Systemctl.SYSTEM, name);
+        command.add("--unit=" + service.realName());
+        service.workers().forEach(unit -> command.add("--unit=" + unit.id()));
         return output(run(command));
     }
 
@@ -150,11 +184,13 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment) {
         return start == wanted ? text : text.substring(text.indexOf('\n') + 1);
     }
 
-    private Listing list() {
+    private Listing list(List<String> services) {
         var files = new LinkedHashMap<String, LogFile>();
         var failures = new ArrayList<Log>();
-        String patterns = OWN_LOGS + "," + environment.getOrDefault("APPLICATION_LOG", "");
-        for (String pattern : patterns.split(",", -1)) {
+        var patterns = new ArrayList<>(List.of(OWN_LOGS));
+        patterns.addAll(List.of(environment.getOrDefault("APPLICATION_LOG", "").split(",", -1)));
+        services.forEach(each -> patterns.addAll(usualLogs(each)));
+        for (String pattern : patterns) {
             try {
                 if (!pattern.isBlank()) {
                     Path base = home.userVar().toFile().getCanonicalFile().toPath();
@@ -169,6 +205,20 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment) {
             }
         }
         return new Listing(List.copyOf(files.values()), failures);
+    }
+
+    /** Where the distributions' servers log if they do not use the journal. */
+    private static List<String> usualLogs(String service) {
+        String name = service.replaceFirst("\\.service$", "");
+        if (name.matches("postgresql(@[\\w.-]+)?")) {
+            return List.of(
+                    "/var/log/postgresql/"
+                            + (name.contains("@") ? name.replace('@', '-') : "*")
+                            + ".log");
+        }
+        return List.of("apache2", "httpd", "nginx").contains(name)
+                ? List.of("/var/log/" + name + "/*error?log")
+                : List.of();
     }
 
     /** Skips symbolic links, because the application's user could point one at any file. */

@@ -81,7 +81,7 @@ public final class ScriptServices {
                         call.extra().contains(SELECTION) ? withStarted(family, names) : names);
             } else if (call.name().equals(family.stop())) {
                 names = withStarted(family, names);
-                beginWatch(names);
+                beginWatch(units(with(environment, names)));
             }
         }
         return with(environment, names);
@@ -98,6 +98,14 @@ public final class ScriptServices {
                 record(family, List.of());
             }
         }
+    }
+
+    /** The units that the scripts may start. */
+    static List<String> units(Map<String, String> environment) {
+        return ScriptReader.words(
+                environment.getOrDefault(User.SERVICES, "")
+                        + " "
+                        + environment.getOrDefault(User.REPLACES, ""));
     }
 
     private static List<String> listed(Map<String, String> environment) {

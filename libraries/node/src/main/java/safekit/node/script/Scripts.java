@@ -23,6 +23,7 @@ import safekit.core.config.module.checker.Checker;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.diagnostics.problem.Problem;
+import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.ApplicationProblems;
 import safekit.core.ha.script.Family;
 import safekit.core.ha.script.ScriptCall;
@@ -57,6 +58,9 @@ public final class Scripts {
     /** How long the stop after a failure waits for the errors in those logs. */
     private static final long ERRORS_MILLIS = 2000;
 
+    /** EX_TEMPFAIL: with this exit code, a start script reports services that have not started. */
+    private static final ScriptEnd INCOMPLETE = new ScriptEnd.Exited(75);
+
     private final ModuleHome home;
     private final Consumer<LogLine> log;
     private final OrphanedScript noted;
@@ -66,6 +70,7 @@ public final class Scripts {
     private final Map<Family, Problem> failedStarts = new ConcurrentSkipListMap<>();
     private volatile @Nullable Problem lastFailedStart;
     private volatile @Nullable CompletableFuture<ApplicationLog.Mark> lastStart;
+    private volatile @Nullable Family incomplete;
     private volatile Settings settings;
     private volatile @Nullable RunningScript running;
     private volatile @Nullable String starting;
@@ -197,9 +202,13 @@ public final class Scripts {
                                 call.name(),
                                 applicationLog().masked(written),
                                 startsApplication ? errorsOfStartAfter(Instant.EPOCH) : "");
-                failedStarts.put(family, problem);
+                failedStarts.put(
+                        family,
+                        end.equals(INCOMPLETE) ? problem.with("advice", Text.empty()) : problem);
                 lastFailedStart = problem;
+                incomplete = end.equals(INCOMPLETE) ? family : incomplete;
             } else if (call.name().equals(family.start()) || call.name().equals(family.stop())) {
+                incomplete = incomplete == family ? null : incomplete;
                 failedStarts.remove(family);
             }
         }
@@ -224,7 +233,21 @@ public final class Scripts {
         return home.userVar().resolve("waiting");
     }
 
-    private ApplicationLog applicationLog() {
+    /** Whether the start script has left services that did not start to process monitoring. */
+    public boolean awaitsServices() {
+        return incomplete != null;
+    }
+
+    /** Those services are running now. */
+    public void servicesStarted() {
+        Family family = incomplete;
+        if (family != null) {
+            incomplete = null;
+            failedStarts.remove(family);
+        }
+    }
+
+    public ApplicationLog applicationLog() {
         return new ApplicationLog(home, settings.environment());
     }
 

@@ -62,6 +62,8 @@ final class HealthProbe implements Page {
     }
 
     private static boolean isReady(Shown shown) {
-        return shown.state().state().serves() && shown.state().substate() == Substate.Ready;
+        return shown.state().state().serves()
+                && shown.state().substate() == Substate.Ready
+                && !shown.failing();
     }
 }

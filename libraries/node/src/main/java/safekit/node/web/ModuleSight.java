@@ -19,8 +19,9 @@ public interface ModuleSight {
      * What users see of a module.
      *
      * @param startEpoch changes with each start or restart of the application; 0 before the first
+     * @param failing whether its checks show that clients get no useful answer
      */
-    record Shown(DisplayState state, long startEpoch) {}
+    record Shown(DisplayState state, long startEpoch, boolean failing) {}
 
     /** What users see of this module now; null when no module has this name. */
     @Nullable Shown shown(String module) throws IOException;

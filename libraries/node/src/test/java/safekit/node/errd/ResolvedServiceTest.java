@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import safekit.core.ha.checker.RestartGrace.Presence;
 
 /** Finds the units behind the name of a service, and whether they run. */
 class ResolvedServiceTest {
@@ -36,7 +37,7 @@ class ResolvedServiceTest {
         }
         for (String name : List.of("other", "other@*")) {
             assertThat(service(name).exists()).as(name).isFalse();
-            assertThat(service(name).isActiveOrStarting()).as(name).isFalse();
+            assertThat(service(name).presence()).as(name).isNotEqualTo(Presence.RUNNING);
         }
     }
 
@@ -54,10 +55,10 @@ class ResolvedServiceTest {
     @Test
     void a_service_that_crashes_repeatedly_does_not_run() throws IOException {
         systemd.unit("db.service", "ActiveState=activating", "SubState=start");
-        assertThat(service("db").isActiveOrStarting()).isTrue();
+        assertThat(service("db").presence()).isEqualTo(Presence.RUNNING);
         assertThat(service("db").isActive()).isFalse();
         systemd.unit("db.service", "ActiveState=activating", "SubState=auto-restart");
-        assertThat(service("db").isActiveOrStarting()).isFalse();
+        assertThat(service("db").presence()).isNotEqualTo(Presence.RUNNING);
     }
 
     /** systemd 252 prints these properties for postgresql.service of Debian 12. */
@@ -74,7 +75,7 @@ class ResolvedServiceTest {
         assertThat(service("postgresql").isActive()).isTrue();
         assertThat(service("postgresql").triggers()).containsExactly("a\\x2db.timer");
         systemd.unit("postgresql@15-main.service", "ActiveState=failed");
-        assertThat(service("postgresql").isActiveOrStarting()).isFalse();
+        assertThat(service("postgresql").presence()).isNotEqualTo(Presence.RUNNING);
     }
 
     @Test
@@ -96,7 +97,7 @@ class ResolvedServiceTest {
         assertThat(service("nfs-server").isActive()).as("never started").isFalse();
         systemd.unit(worker, inactive, "ConditionTimestampMonotonic=8150321");
         assertThat(service("nfs-server").isActive()).isTrue();
-        assertThat(service("nfs-server").isActiveOrStarting()).isTrue();
+        assertThat(service("nfs-server").presence()).isEqualTo(Presence.RUNNING);
         assertThat(service(worker).isActive()).as("named in SERVICES").isFalse();
         Files.writeString(file, "[Unit]\n");
         assertThat(service("nfs-server").isActive()).as("blocked by a drop-in").isFalse();

@@ -47,7 +47,7 @@ class PublicPagesTest {
         @Override
         public @Nullable Shown shown(String module) {
             DisplayState state = MODULES.get(module);
-            return state == null ? null : new Shown(state, 1234);
+            return state == null ? null : new Shown(state, 1234, false);
         }
     }
 

@@ -57,7 +57,7 @@ class WebEntranceTest {
 
         @Override
         public Shown shown(String module) {
-            return new Shown(new DisplayState(ModuleState.PRIM, Substate.Ready), 1);
+            return new Shown(new DisplayState(ModuleState.PRIM, Substate.Ready), 1, false);
         }
     }
 

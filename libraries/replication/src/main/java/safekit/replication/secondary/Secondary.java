@@ -241,7 +241,7 @@ public final class Secondary {
             if (isFrozen()) {
                 throw new IOException("another backup is running");
             }
-            if (verification.isRunning()) {
+            if (verification.blocksFreeze()) {
                 throw new IOException("rfsverify is running");
             }
             var next = new Freeze(new Spool(spoolDirectory, spoolBytes), () -> locked(() -> {}));

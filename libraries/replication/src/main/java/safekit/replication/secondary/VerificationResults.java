@@ -17,6 +17,7 @@ public final class VerificationResults {
 
     private final List<Difference> differences = new ArrayList<>();
     private Phase phase = Phase.NONE;
+    private boolean slow;
     private long number;
     private long count;
     private long files;
@@ -25,11 +26,12 @@ public final class VerificationResults {
     private String problem = "";
 
     /** Begins a verification. Returns its number, or 0 while another one runs. */
-    public synchronized long begin() {
+    public synchronized long begin(boolean slowly) {
         if (phase == Phase.RUNNING) {
             return 0;
         }
         phase = Phase.RUNNING;
+        slow = slowly;
         differences.clear();
         count = 0;
         files = 0;
@@ -61,7 +63,13 @@ public final class VerificationResults {
                 (System.nanoTime() - begunNanos) / 1e9);
     }
 
-    synchronized boolean isRunning() {
+    /**
+     * Ends a slow verification, which must not keep a backup waiting. Returns whether another runs.
+     */
+    synchronized boolean blocksFreeze() {
+        if (slow) {
+            done(number, 0, 0, "a backup or a drill has interrupted it");
+        }
         return phase == Phase.RUNNING;
     }
 

@@ -51,15 +51,15 @@ public final class Verifications {
      *
      * @param session in which this node follows the primary, 0 = none
      */
-    public String request(@Nullable Link link, long session) {
+    public String request(@Nullable Link link, long session, boolean slow) {
         if (session == 0 || link == null) {
             return "this node does not follow a primary";
         }
-        long number = found.begin();
+        long number = found.begin(slow);
         if (number == 0) {
             return "a verification is running already";
         }
-        var request = new Signal.Verify(number);
+        var request = new Signal.Verify(slow ? number | Signal.Verify.SLOW : number);
         link.put(request.type(), session, 0, Encoding.of(request));
         return "";
     }
@@ -125,6 +125,10 @@ public final class Verifications {
 
     /** Called on the secondary when the primary has compared everything. */
     public void verified(Signal.Verified outcome) {
-        found.done(outcome.number(), outcome.files(), outcome.bytes(), outcome.problem());
+        found.done(
+                outcome.number() & ~Signal.Verify.SLOW,
+                outcome.files(),
+                outcome.bytes(),
+                outcome.problem());
     }
 }

@@ -1,6 +1,7 @@
 package safekit.replication.verification;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import safekit.core.replication.FileId;
 import safekit.core.replication.FileQueue;
 import safekit.core.replication.Name;
 import safekit.core.replication.Operation;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.replication.primary.ChangeLocks;
 import safekit.replication.primary.Sender;
@@ -31,6 +33,10 @@ final class Verifier {
     private static final int BATCH_FILES = 16;
     private static final long POLL_NANOS = 1_000_000_000;
 
+    // A slow verification works for about a tenth of the time.
+    private static final Duration WORK = Duration.ofMillis(100);
+    private static final Duration PAUSE = Duration.ofMillis(900);
+
     /** A name, and the position in its file from which on data is compared. */
     record Position(FileId directory, Optional<Name> name, FileId file, long offset) {}
 
@@ -40,6 +46,7 @@ final class Verifier {
     private final PendingRequests requests;
     private final VerificationReader reader;
     private final FileQueue directories = new FileQueue();
+    private Deadline nextPause = Deadline.never();
     private long files;
     private long bytes;
 
@@ -58,6 +65,9 @@ final class Verifier {
 
     /** Compares everything. Returns what to tell the secondary at the end. */
     Signal.Verified run(long number) throws IOException, Cancelled {
+        if ((number & Signal.Verify.SLOW) != 0) {
+            nextPause = Deadline.after(WORK);
+        }
         for (int root = 0; root < tree.directories(); root++) {
             directories.add(FileId.root(root));
         }
@@ -214,6 +224,11 @@ final class Verifier {
     // ---- answers
 
     private void awaitCapacity() throws IOException, Cancelled {
+        if (nextPause.hasPassed()) {
+            awaitAnswers();
+            Poll.pause(PAUSE);
+            nextPause = Deadline.after(WORK);
+        }
         await(requests::hasCapacity);
     }
 

@@ -16,8 +16,10 @@ import safekit.core.diagnostics.message.CalledBy;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.ApplicationProblems;
+import safekit.core.diagnostics.status.RecoveryProblems;
 import safekit.core.ha.failover.Resources;
 import safekit.core.ha.mirror.ModuleCommand;
+import safekit.core.ha.recovery.Diagnosis;
 import safekit.node.problem.ProblemFile;
 
 /**
@@ -45,6 +47,10 @@ final class ApplicationFailures {
         errors.put(resource, error);
     }
 
+    List<String> lastRuleResources() {
+        return lastRuleResources;
+    }
+
     void ruleActs(List<String> resources) {
         lastRuleResources = resources;
     }
@@ -63,6 +69,12 @@ final class ApplicationFailures {
             missingProcess = null;
         }
         parts.problems().replace("application", open());
+        parts.problems()
+                .replace(
+                        "recovery",
+                        parts.recovery().isOn()
+                                ? parts.recovery().problems()
+                                : parts.maxLoop().problems(parts.home().name()));
     }
 
     /** Leaves the causes of an automatic stop for safeadmin, which reports them from now on. */
@@ -81,7 +93,10 @@ final class ApplicationFailures {
                             : List.of());
             // An application can also exit just after its start script has succeeded.
             for (Problem each : open()) {
-                String errors = causes.isEmpty() ? parts.scripts().applicationErrors() : "";
+                String errors =
+                        causes.isEmpty() && !ApplicationProblems.isExternal(each)
+                                ? parts.scripts().applicationErrors()
+                                : "";
                 causes.add(ApplicationProblems.withErrors(each, errors));
             }
         }
@@ -123,14 +138,21 @@ final class ApplicationFailures {
     }
 
     private List<Problem> open() {
-        Stream<Problem> checkers =
-                failing.stream()
-                        .map(
-                                resource ->
-                                        ApplicationProblems.checkerDown(
-                                                parts.home().name(), resource, error(resource)));
+        Stream<Problem> checkers = failing.stream().map(this::checkerProblem);
         return Stream.concat(Stream.ofNullable(missingProcess), checkers)
                 .map(each -> each.with("restarts", parts.maxLoop().restarts()))
                 .toList();
+    }
+
+    private Problem checkerProblem(String resource) {
+        Problem down =
+                ApplicationProblems.checkerDown(parts.home().name(), resource, error(resource));
+        Diagnosis diagnosis = parts.health().diagnosis(resource);
+        return diagnosis == null
+                ? down
+                : ApplicationProblems.withErrors(
+                        RecoveryProblems.diagnosed(
+                                down, error(resource), diagnosis, parts.config().mode()),
+                        parts.health().errors());
     }
 }

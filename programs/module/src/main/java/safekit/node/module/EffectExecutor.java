@@ -15,6 +15,7 @@ import safekit.core.ha.failover.Verdict;
 import safekit.core.ha.maxloop.LoopGate;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
+import safekit.core.ha.recovery.Standby;
 
 /**
  * What the executors of all state machines share: passes commands to the state machine and its
@@ -46,6 +47,16 @@ abstract class EffectExecutor implements RuleEvaluator.Wanted {
     /** Executes or refuses a command. {@link #reply} receives the answer with this token. */
     abstract void commandReceived(ModuleCommand command, long token);
 
+    /** What a failover would gain. Only a mirror has one. */
+    Standby standby() {
+        return Standby.UNABLE;
+    }
+
+    /** Whether the application's writes may be waiting for the peer or the disk. */
+    boolean delaysWrites() {
+        return false;
+    }
+
     boolean ready() {
         return shown().substate() == Substate.Ready;
     }
@@ -57,6 +68,10 @@ abstract class EffectExecutor implements RuleEvaluator.Wanted {
 
     /** Only an accepted command is counted, because one fault may cause several. */
     void decide(ModuleCommand command, Consumer<String> answer) {
+        if (parts.recovery().takeFromScript(command)) {
+            answer.accept("");
+            return;
+        }
         ModuleCommand executed = accepts(command) ? applyLoopLimit(command) : command;
         commandReceived(executed, registerReply(answer));
     }
@@ -64,6 +79,11 @@ abstract class EffectExecutor implements RuleEvaluator.Wanted {
     /** Counts the command. Returns it, or its replacement if {@code maxloop} is exceeded. */
     private ModuleCommand applyLoopLimit(ModuleCommand command) {
         parts.failures().commandReceived(command);
+        if (!command.counted()) {
+            parts.recovery().reset();
+        } else if (parts.recovery().isOn()) {
+            return command;
+        }
         LoopGate.Passed passed = parts.maxLoop().pass(command);
         if (!parts.maxLoop().storeError().isEmpty()) {
             parts.journal().trace(parts.maxLoop().storeError());
@@ -96,7 +116,16 @@ abstract class EffectExecutor implements RuleEvaluator.Wanted {
 
     @Override
     public void act(RuleAction action, String label) {
-        submitAutomatic(Command.valueOf(action.name()), ModuleCommand.FROM_RULE + label);
+        var command =
+                new ModuleCommand(
+                        Command.valueOf(action.name()),
+                        false,
+                        ModuleCommand.FROM_RULE + label,
+                        true,
+                        "");
+        if (!parts.recovery().takeFromRule(command, label, parts.failures().lastRuleResources())) {
+            submit(command, _ -> {});
+        }
     }
 
     /** Submits a command that counts for {@code maxloop}, and whose answer nobody awaits. */
@@ -109,6 +138,7 @@ abstract class EffectExecutor implements RuleEvaluator.Wanted {
      * are dropped while the module is not Ready; monitoring will request them again.
      */
     void submitPending() {
+        parts.recovery().turned(this);
         if (parts.maintenance().acts() && parts.checkers().takeRestart(ready())) {
             parts.journal().begins();
             submitAutomatic(Command.stopstart, "called by modulecheck");

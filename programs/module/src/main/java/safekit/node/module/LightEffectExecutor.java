@@ -16,6 +16,7 @@ import safekit.core.ha.failover.RuleEvaluator;
 import safekit.core.ha.light.Light;
 import safekit.core.ha.light.Work;
 import safekit.core.ha.mirror.ModuleCommand;
+import safekit.core.ha.recovery.Withdrawal;
 import safekit.core.ha.script.ScriptTable;
 import safekit.linux.clock.BootClock;
 import safekit.node.farm.FarmTraffic;
@@ -26,6 +27,7 @@ final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Mac
     private final RuleEvaluator rules;
     private final @Nullable FarmTraffic traffic;
     private Light state;
+    private Withdrawal withdrawal = Withdrawal.NONE;
 
     /**
      * @param traffic null in a light module
@@ -107,8 +109,7 @@ final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Mac
     private void execute(Light.Effect effect) {
         switch (effect) {
             case Light.Effect.Run(long number, Work work) -> {
-                parts.journal().taskFollows();
-                parts.windows().begins(work instanceof Work.Script(var call) ? call.name() : "");
+                parts.stepBegins(work instanceof Work.Script(var call) ? call.name() : "");
                 parts.tasks().run(number, () -> runTask(work));
             }
             case Light.Effect.KillScript _ -> parts.scripts().kill();
@@ -172,7 +173,24 @@ final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Mac
         }
         evaluate();
         submitPending();
+        withdrawIfFailed();
         parts.turned(state.shown(), ScriptTable.Options.FARM);
+    }
+
+    private void withdrawIfFailed() {
+        if (traffic == null) {
+            return;
+        }
+        boolean before = withdrawal.active();
+        withdrawal =
+                withdrawal.next(
+                        parts.recovery().servesClients(),
+                        traffic.othersHaveTraffic(),
+                        traffic.position(),
+                        BootClock.nanos() / 1_000_000);
+        if (withdrawal.active() != before) {
+            happened(new Light.Event.Withdrawn(withdrawal.active()));
+        }
     }
 
     private void evaluate() {

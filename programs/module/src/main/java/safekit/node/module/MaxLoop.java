@@ -3,8 +3,11 @@ package safekit.node.module;
 import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.io.IOException;
+import java.util.List;
 import safekit.core.config.module.service.Service;
+import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.Text;
+import safekit.core.diagnostics.status.RecoveryProblems;
 import safekit.core.ha.failover.LoopCounter;
 import safekit.core.ha.failover.LoopLimit;
 import safekit.core.ha.maxloop.LoopGate;
@@ -69,6 +72,14 @@ final class MaxLoop {
                         "application.restarts",
                         Math.min(counter.count(), limit.maxloop()),
                         limit.maxloop());
+    }
+
+    /** Reports the restarts that count towards the limit now. */
+    List<Problem> problems(String module) {
+        int count = counter.current(now(), limit);
+        return count == 0
+                ? List.of()
+                : List.of(RecoveryProblems.restarted(module, count, limit.maxloop()));
     }
 
     /** Does {@code resetloop}. */

@@ -34,6 +34,7 @@ import safekit.core.ha.mirror.ModuleCommand;
 import safekit.core.ha.mirror.Phase;
 import safekit.core.ha.mirror.TakeoverForecast;
 import safekit.core.ha.mirror.Task;
+import safekit.core.ha.recovery.Standby;
 import safekit.core.ha.script.Family;
 import safekit.core.ha.script.ScriptTable;
 import safekit.core.protocol.wire.ResourcesCodec;
@@ -75,6 +76,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
     private final ProtectionWatch protectionWatch = new ProtectionWatch();
     private ConfiguredProtection protection;
     private volatile MirrorState state;
+    private boolean rolesKept;
 
     MirrorEffectExecutor(
             ModuleSetup setup,
@@ -266,8 +268,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
                                     .line("start_prim is skipped: the module is under repair")
                                     .from("heart"));
         }
-        parts.journal().taskFollows();
-        parts.windows().begins(skipped ? "" : script);
+        parts.stepBegins(skipped ? "" : script);
         parts.tasks().run(run.task(), () -> skipped || runTask(run.step()));
     }
 
@@ -359,6 +360,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         problems.replace("failover", failovers.problems(module, state, System.nanoTime()));
         evaluate();
         submitPending();
+        applyRoleHold();
         parts.turned(state.shown(), ScriptTable.Options.MIRROR);
     }
 
@@ -376,6 +378,35 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
     void resourcesReceived(ResourcesCodec.Told news) {
         hardware.heard(news);
         peer.heard(news);
+    }
+
+    /**
+     * Suspends {@code defaultprim}, which must not return to a node where the application has
+     * failed.
+     */
+    void applyRoleHold() {
+        boolean kept =
+                parts.maintenance().keepsRoles()
+                        || peer.standby() != Standby.READY
+                        || Standby.parse(parts.board().value(Standby.RESOURCE)) != Standby.READY;
+        if (kept != rolesKept) {
+            rolesKept = kept;
+            loop.raise(now -> new Event.RolesKept(now, kept));
+        }
+    }
+
+    @Override
+    Standby standby() {
+        return state.phase() == Phase.PRIMARY && state.standbyIsReady() && !state.missesHeartbeats()
+                ? peer.standby()
+                : Standby.UNABLE;
+    }
+
+    @Override
+    boolean delaysWrites() {
+        return state.doubtsSecondary()
+                || state.diskHangs()
+                || (state.session() != 0 && state.missesHeartbeats());
     }
 
     // ---- commands

@@ -91,7 +91,7 @@ final class MirrorRequests {
     private Answer data(List<String> words) {
         var question = DataQuestion.valueOf(word(words, 1));
         String shown = executor.state().shown().state().name();
-        String wanted = question == DataQuestion.RFSVERIFY ? "SECOND" : "ALONE";
+        String wanted = question == DataQuestion.RFSDIFF ? "ALONE" : "SECOND";
         if (!shown.equals(wanted)) {
             return Answer.error("this works on %s, the module is %s".formatted(wanted, shown));
         }
@@ -131,8 +131,8 @@ final class MirrorRequests {
     /** Tells the state machine what the failover switch and planned maintenance allow. */
     void applySwitches() {
         boolean on = parts.failoverOn();
-        boolean kept = parts.maintenance().keepsRoles();
+
         loop.raise(now -> new Event.FailoverSet(now, on));
-        loop.raise(now -> new Event.RolesKept(now, kept));
+        executor.applyRoleHold();
     }
 }

@@ -15,7 +15,6 @@ import safekit.core.config.module.service.BootSetting;
 import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
-import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.checker.Windows;
 import safekit.core.ha.failover.Resources;
 import safekit.core.ha.maintenance.Directive;
@@ -30,6 +29,7 @@ import safekit.node.module.check.Programs;
 import safekit.node.module.report.Journal;
 import safekit.node.module.report.ResourceBoard;
 import safekit.node.order.ModuleStart;
+import safekit.node.probe.Probe;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.script.OrphanedScript;
 import safekit.node.script.Scripts;
@@ -53,6 +53,8 @@ final class ModuleParts {
     private final ResourceBoard board;
     private final ProblemBoard problems = new ProblemBoard();
     private final ApplicationFailures failures = new ApplicationFailures(this);
+    private final ApplicationHealth health = new ApplicationHealth(this);
+    private final ApplicationRecovery recovery = new ApplicationRecovery(this);
     private final MaxLoop maxLoop;
     private final Checkers checkers;
 
@@ -92,7 +94,7 @@ final class ModuleParts {
             board.set(each.resource(), Resources.INIT, each.tag() + "check");
         }
         maxLoop = new MaxLoop(LoopCounterFile.open(home), config.service(), board);
-        String application = config.mode() == Mode.MIRROR ? "prim" : "both";
+        String application = application();
         checkers =
                 new Checkers(
                         config.checkers(),
@@ -138,6 +140,7 @@ final class ModuleParts {
     /** Ends checkers, monitored processes and scripts. */
     void stop() {
         problems.close();
+        health.close();
         checkers.close();
         processes.close();
         tasks.close();
@@ -170,6 +173,30 @@ final class ModuleParts {
 
     ApplicationFailures failures() {
         return failures;
+    }
+
+    ApplicationHealth health() {
+        return health;
+    }
+
+    ApplicationRecovery recovery() {
+        return recovery;
+    }
+
+    ModuleConfig config() {
+        return config;
+    }
+
+    /** The class of scripts, checkers and processes that is active while the application runs. */
+    String application() {
+        return config.mode() == Mode.MIRROR ? "prim" : "both";
+    }
+
+    /** Call this before each step of a transition. {@code script} is empty if it runs none. */
+    void stepBegins(String script) {
+        journal.taskFollows();
+        windows.begins(script);
+        recovery.scriptBegins(script);
     }
 
     Journal journal() {
@@ -287,7 +314,8 @@ final class ModuleParts {
         if (updateDue && stable && tasks.isFree()) {
             updateDue = false;
             ModuleState state = shown.state();
-            ScriptTable.calls(state, state, Action.update, options).forEach(tasks::runBetween);
+            ScriptTable.calls(state, state, Action.update, options)
+                    .forEach(call -> tasks.runBetween(() -> scripts.run(call)));
         }
     }
 
@@ -300,9 +328,10 @@ final class ModuleParts {
         private String why = "";
 
         @Override
-        public void downBecause(String resource, Text reason) {
-            why = reason.english();
-            failures.checkerError(resource, reason);
+        public void downBecause(String resource, Probe.Answer answer) {
+            why = answer.why();
+            failures.checkerError(resource, answer.reason());
+            health.checkFailed(resource, answer.symptom());
         }
 
         @Override

@@ -49,6 +49,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     MonitoredProcesses(ModuleParts parts, ModuleConfig config) {
         this.parts = parts;
         monitor = new ProcessMonitor(errd(config), this, parts::post);
+        monitor.setSystemdFirst(config.service().escalates());
         check =
                 new ApplicationCheck(
                         parts.home().name(), config, parts.problems(), Systemctl.SYSTEM);
@@ -67,6 +68,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     void reconfigure(ModuleConfig config) {
         check.reconfigure(config);
         monitor.reconfigure(errd(config));
+        monitor.setSystemdFirst(config.service().escalates());
     }
 
     /** Gives all resources the value init, before the first script. */
@@ -101,6 +103,20 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         if (!acting) {
             due.clear();
         }
+    }
+
+    void restarted(MonitoredProcess process) {
+        monitor.restarted(process);
+    }
+
+    /** Whether an element that clients depend on is not known to be running. */
+    boolean lacksServer() {
+        return !monitor.unconfirmed().stream()
+                .allMatch(each -> parts.config().isHelper(each) || check.awaitsStart(each));
+    }
+
+    List<String> starting() {
+        return monitor.starting();
     }
 
     List<String> activeResources() {
@@ -162,18 +178,23 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
                 tooFew
                         ? missing.line(name)
                         : Message.PROCESS_RUNS_TOO_OFTEN.line(name, running, process.atMost());
-        parts.journal().write(line);
+        if (!again || !parts.recovery().isOn()) {
+            parts.journal().write(line);
+        }
         lastMissing = tooFew ? ApplicationProblems.notRunning(parts.home().name(), process) : null;
         if (process.hasHandler()) {
             handle(process);
         } else if (!process.action().equals("noaction")) {
-            order(Command.valueOf(process.action()), process.restartServices());
+            order(process, Command.valueOf(process.action()), process.restartServices());
         }
     }
 
-    private void order(Command command, List<String> services) {
+    private void order(MonitoredProcess process, Command command, List<String> services) {
         String author = "called by " + CalledBy.ERRD;
         var order = new ModuleCommand(command, false, author, true, String.join(", ", services));
+        if (parts.recovery().takeFromProcess(order, process)) {
+            return;
+        }
         due.add(new Due(order, parts.journal().cause()));
         if (monitor.isImmediate()) {
             parts.loop().turnSoon();
@@ -220,7 +241,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         if (!end.equals(new ScriptEnd.Exited(0))) {
             String how = end instanceof ScriptEnd.Exited(int code) ? "" + code : "" + end;
             parts.journal().write(Message.SCRIPT_FAILED.line(process.action(), how));
-            order(Command.stopstart, List.of());
+            order(process, Command.stopstart, List.of());
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import safekit.core.ha.failover.Resources;
 import safekit.core.ha.failover.RuleSet;
+import safekit.core.ha.recovery.Standby;
 import safekit.core.protocol.wire.ResourcesCodec;
 
 /**
@@ -32,6 +33,10 @@ final class PeerResources {
         Map<String, String> asked = new TreeMap<>(sent);
         asked.replaceAll((_, _) -> Resources.UNKNOWN); // Resources that are gone have no value.
         asked.putAll(rules.askedOfPeer(mine));
+        String standby = mine.local().get(Standby.RESOURCE);
+        if (standby != null) {
+            asked.put(Standby.RESOURCE, standby);
+        }
         if (!asked.isEmpty() && (!asked.equals(sent) || nowNanos - sentAt >= RESEND_NANOS)) {
             sent = asked;
             sentAt = nowNanos;
@@ -58,5 +63,9 @@ final class PeerResources {
             known.clear();
         }
         return known.isEmpty() ? mine : mine.withRemote(known);
+    }
+
+    Standby standby() {
+        return Standby.parse(known.getOrDefault(Standby.RESOURCE, ""));
     }
 }

@@ -125,6 +125,7 @@ final class Requests {
     /** A line with the state, a line with the condition, and a line for each open problem. */
     private String pulseReply() {
         var text = new StringBuilder(module.pulse());
+        text.append(parts.recovery().servesClients() ? "" : " failing");
         text.append(" cluster=").append(Long.toHexString(module.cluster().reach()));
         text.append(" epoch=").append(parts.windows().startEpoch()).append('\n');
         text.append(module.condition().print()).append('\n');
@@ -267,6 +268,7 @@ final class Requests {
                     case "check" -> !parts.maxLoop().limitReached();
                     case "reset" -> {
                         parts.maxLoop().reset();
+                        parts.recovery().reset();
                         yield true;
                     }
                     default ->

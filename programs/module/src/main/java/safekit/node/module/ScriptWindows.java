@@ -55,7 +55,7 @@ final class ScriptWindows {
         markVirtualHosts(script);
         windows = windows.before(script);
         if (script.equals(startScript)) {
-            startEpoch = Math.max(startEpoch + 1, System.currentTimeMillis());
+            applicationStarts();
         }
         show();
     }
@@ -78,6 +78,15 @@ final class ScriptWindows {
     /** Publishes the windows, after each event and when something was switched on or off. */
     void show() {
         shown.accept(windows);
+    }
+
+    /** The script of the current step; empty if there is none. */
+    String running() {
+        return running;
+    }
+
+    void applicationStarts() {
+        startEpoch = Math.max(startEpoch + 1, System.currentTimeMillis());
     }
 
     /** A number that changes with each start or restart of the application; 0 before the first. */

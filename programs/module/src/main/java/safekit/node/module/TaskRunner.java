@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
 import safekit.core.base.Check;
 import safekit.core.diagnostics.message.Message;
-import safekit.core.ha.script.ScriptCall;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.node.module.report.Journal;
@@ -88,9 +87,9 @@ final class TaskRunner {
         return !between && queue.isEmpty();
     }
 
-    /** Runs a script that no transition waits for. Call it only when the thread {@link #isFree}. */
-    void runBetween(ScriptCall call) {
-        Check.that(queue.offer(() -> executeBetween(call)), "there is room for one more script");
+    /** Runs work that no transition waits for. Call it only when the thread {@link #isFree}. */
+    void runBetween(Runnable work) {
+        Check.that(queue.offer(() -> executeBetween(work)), "there is room for one more script");
     }
 
     void close() {
@@ -103,7 +102,7 @@ final class TaskRunner {
         }
     }
 
-    private void executeBetween(ScriptCall call) {
+    private void executeBetween(Runnable work) {
         synchronized (this) {
             between = true;
             scriptsBetween++;
@@ -111,7 +110,7 @@ final class TaskRunner {
                 endSoon(scriptsBetween);
             }
         }
-        boolean _ = scripts.run(call);
+        work.run();
         synchronized (this) {
             between = false;
         }

@@ -64,7 +64,7 @@ public final class DirectoryProposal {
         if (evidence == Evidence.STATE_DIRECTORY) {
             addData(name, path, path, phrase("init.data.declared", path, name, "StateDirectory"));
         } else if (evidence == Evidence.OPEN_FOR_WRITING) {
-            if (DataFiles.isData(path) && !isInside(data, path)) {
+            if (!isInside(data, path)) {
                 String directory = dataDirectory(service, path);
                 addData(name, path, directory, phrase("init.data.open", directory, name, path));
             }

@@ -14,7 +14,7 @@ public final class ServiceAdvice {
             Map.of(
                     "postgresql.safe", "postgresql(-[0-9]+|@.+)?",
                     "mariadb.safe", "mariadb",
-                    "redis.safe", "redis(-server)?",
+                    "redis.safe", "(redis|valkey)(-server)?",
                     "mosquitto.safe", "mosquitto",
                     "apache.safe", "apache2|httpd",
                     "nginx.safe", "nginx",
@@ -37,6 +37,9 @@ public final class ServiceAdvice {
         String name = service.name();
         var advice = new ArrayList<Text>();
         template(name).ifPresent(each -> advice.add(phrase("init.template", name, each)));
+        if (name.matches("postfix(@.+)?|exim4?")) {
+            advice.add(phrase("init.mail", name));
+        }
         if (!service.running()) {
             advice.add(phrase("init.stopped", name));
         }

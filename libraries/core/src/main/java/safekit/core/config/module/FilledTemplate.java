@@ -17,6 +17,7 @@ public final class FilledTemplate {
     private static final Pattern COMMENT_OR_MACRO =
             Pattern.compile(
                     "(?s)<!--.*?-->|<macro((?:\\s+\\w+\\s*=\\s*(?:\"[^\"]*\"|'[^']*')){2})");
+    private static final Pattern MACRO_NAME = Pattern.compile("<macro name=\"(\\w+)\"");
     private static final Pattern COMMENT_OR_RFS =
             Pattern.compile("(?s)<!--.*?-->|<rfs(\\s[^>]*|)>");
     private static final Pattern COMMENT_OR_REPLICATED =
@@ -52,6 +53,19 @@ public final class FilledTemplate {
         return found == null ? xml : withAttributes(xml, found, attributes);
     }
 
+    /** Gives each macro the definition that it has in the other text, if it has one. */
+    public static String withMacrosOf(String xml, String other) {
+        String text = xml;
+        for (MatchResult name : MACRO_NAME.matcher(xml).results().toList()) {
+            MatchResult own = definition(text, name.group(1));
+            MatchResult theirs = definition(other, name.group(1));
+            if (own != null && theirs != null) {
+                text = withAttributes(text, own, theirs.group(1));
+            }
+        }
+        return text;
+    }
+
     /** Names the interface of the address in the macro VIRTUAL_IP. */
     public static String withInterface(String xml, String name) {
         Matcher tag = VIP_INTERFACE.matcher(xml);
@@ -67,7 +81,8 @@ public final class FilledTemplate {
         return xml.substring(0, tag.start(1)) + attributes + xml.substring(tag.end(1));
     }
 
-    static String escaped(String value) {
+    /** The text as the value of an XML attribute. */
+    public static String escaped(String value) {
         return value.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
     }
 

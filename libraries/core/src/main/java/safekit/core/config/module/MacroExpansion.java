@@ -72,7 +72,13 @@ final class MacroExpansion {
         for (int start = value.indexOf('%'); start >= 0; start = value.indexOf('%', start + 1)) {
             int end = value.indexOf('%', start + 1);
             String name = end < 0 ? "" : value.substring(start + 1, end);
-            boolean identifier = isDefined(name) || IDENTIFIER.matcher(name).matches();
+            // In a URL, %C3%A9 is an encoded character.
+            boolean encoded =
+                    attribute.name().equals("url")
+                            && name.matches("\\p{XDigit}{2}.*")
+                            && !environment.containsKey(name);
+            boolean identifier =
+                    isDefined(name) || (!encoded && IDENTIFIER.matcher(name).matches());
             String known = identifier ? known(name, attribute) : null;
             if (known != null) {
                 expanded.append(value, copied, start).append(known);

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.address.AddressConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.application.Errd;
+import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.config.module.application.User;
 import safekit.core.config.module.application.VirtualHost;
 import safekit.core.config.module.checker.Checker;
@@ -124,5 +125,10 @@ public record ModuleConfig(
         return new ModuleConfig(
                 macros, service, heart, farm, vip, rfs, user, vhost, errd, others, failover, drill,
                 source);
+    }
+
+    /** Whether this service is only ever restarted alone, because clients do not depend on it. */
+    public boolean isHelper(MonitoredProcess process) {
+        return service.escalates() && user != null && user.isHelper(process);
     }
 }

@@ -103,7 +103,7 @@ public record ConfigChange(
                 switch (checker.kind()) {
                     case INTF, IP, MODULE, SPLITBRAIN ->
                             failover == null || failover.extendsDefaults();
-                    case TCP, PING, CUSTOM -> false;
+                    case TCP, HTTP, PING, CUSTOM -> false;
                 };
         return checker.action() != Checker.Action.NOACTION
                 || hasDefaultRule

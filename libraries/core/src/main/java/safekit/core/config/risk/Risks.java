@@ -82,6 +82,7 @@ public record Risks(String file, String node, Language language) {
         return switch (checker) {
             case Checker.Tcp tcp ->
                     phrase("risk.tcp", tcp.to().address().host(), tcp.to().port(), detail);
+            case Checker.Http _ -> Text.of(detail);
             case Checker.Ping ping -> phrase("risk.ping", ping.to().address().host());
             case Checker.Splitbrain witness ->
                     phrase(

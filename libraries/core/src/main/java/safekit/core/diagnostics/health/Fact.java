@@ -8,6 +8,11 @@ import safekit.core.diagnostics.status.Condition;
  * components in their order, so they are a wire format.
  */
 public sealed interface Fact {
+    /**
+     * The service and name of the {@link InstalledPackage} that has the version of the C library.
+     */
+    String GLIBC = "glibc";
+
     /** The module's state. Absent when it changed while the other facts were collected. */
     record State(Condition condition) implements Fact {}
 

@@ -207,6 +207,13 @@ record ServiceChecks(CheckedModule module, NodeFacts reference, List<NodeFacts> 
             details.add(
                     phrase("service.versions", name, wanted, reference.node(), found, node.node()));
         }
+        if (service.equals(Fact.GLIBC)) {
+            log.warn(
+                    ProblemCode.COLLATIONS_DIFFER
+                            .on(node.node())
+                            .with("versions", CheckResult.abridge(details, "; ")));
+            return;
+        }
         var steps = new ArrayList<Fix>();
         for (NodeFacts target : List.of(node, reference)) {
             NodeFacts other = target.equals(node) ? reference : node;

@@ -106,6 +106,7 @@ public final class SetupChecks {
                         .anyMatch(
                                 each ->
                                         each instanceof Checker.Tcp
+                                                || each instanceof Checker.Http
                                                 || each instanceof Checker.Custom);
     }
 

@@ -50,6 +50,11 @@ public final class ErrorLines {
                     "^(waiting for server to start)?\\.*\\d{4}[-/]\\d\\d[-/]\\d\\d[ T]+[\\d:.,+Z-]+"
                             + "( \\S+(?= \\[\\d+]))?( \\[\\d+])? ");
 
+    /** The message of an uncaught exception may repeat a client's data. */
+    private static final Pattern PHP_ERROR =
+            Pattern.compile(
+                    "(PHP (Parse|Fatal) error: ++(?!Uncaught (?!(Parse)?Error:)).*? in /\\S+?( on line |:)\\d+)");
+
     private static final Pattern COLOR = Pattern.compile("\\e\\[[\\d;]*m");
 
     private ErrorLines() {}
@@ -80,6 +85,18 @@ public final class ErrorLines {
     /** Whether a server's log line is about one client's request, whose data it may repeat. */
     public static boolean concernsClient(String line) {
         return CLIENT.test(line);
+    }
+
+    /**
+     * Reduces a web server's line about a PHP script that does not compile or load to that error.
+     */
+    public static String withoutRequest(String line) {
+        return PHP_ERROR
+                .matcher(line)
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElse(line);
     }
 
     /** The line without colors and other control characters, which a terminal would execute. */

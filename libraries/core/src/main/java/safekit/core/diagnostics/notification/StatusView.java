@@ -118,7 +118,9 @@ public record StatusView(Verdict report) {
                 .anyMatch(
                         each ->
                                 each.id().equals(earlier.id())
-                                        || (each.severity() == Severity.CRITICAL
+                                        || ((each.severity() == Severity.CRITICAL
+                                                        || each.code()
+                                                                == ProblemCode.APPLICATION_FAILING)
                                                 && each.module().equals(earlier.module())));
     }
 

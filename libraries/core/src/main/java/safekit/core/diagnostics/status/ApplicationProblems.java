@@ -49,7 +49,9 @@ public final class ApplicationProblems {
             return failure;
         }
         var steps = new ArrayList<>(failure.remedies());
-        steps.addFirst(Fix.run("safekit log application -m " + failure.module()));
+        Fix log = Fix.run("safekit log application -m " + failure.module());
+        steps.remove(log);
+        steps.addFirst(log);
         return failure.with("errors", phrase("application.errors", errors)).fixedBy(steps);
     }
 
@@ -92,7 +94,11 @@ public final class ApplicationProblems {
     public static Problem afterStop(Problem failure) {
         var steps = new ArrayList<>(failure.remedies());
         steps.remove(restart(failure.module()));
-        return failure.with("advice", Text.empty()).fixedBy(steps);
+        Problem past =
+                failure.code() == ProblemCode.CHECKER_DOWN
+                        ? failure.with("past", phrase("application.past"))
+                        : failure;
+        return past.with("advice", Text.empty()).fixedBy(steps);
     }
 
     private static Fix restart(String module) {
@@ -101,5 +107,13 @@ public final class ApplicationProblems {
 
     private static Fix showLog(String module) {
         return Fix.run("safekit log -m " + module);
+    }
+
+    /**
+     * Whether this is a checker of the network or of another module, and not of the application.
+     */
+    public static boolean isExternal(Problem problem) {
+        return problem.code() == ProblemCode.CHECKER_DOWN
+                && problem.subject().item().matches("(intf|ip|ping|module)\\..*");
     }
 }

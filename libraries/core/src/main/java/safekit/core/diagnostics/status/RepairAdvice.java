@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import safekit.core.base.Substate;
 import safekit.core.diagnostics.problem.Fix;
+import safekit.core.diagnostics.problem.Impact;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
@@ -27,6 +28,7 @@ final class RepairAdvice {
         List<ProblemCode> open =
                 all.stream()
                         .filter(each -> each.module().equals(view.module()))
+                        .filter(each -> !ApplicationProblems.isExternal(each))
                         .map(Problem::code)
                         .toList();
         List<String> primaries = view.nodes(each -> each.state().state().serves());
@@ -50,6 +52,12 @@ final class RepairAdvice {
                 adjusted.add(
                         each.with("order", Text.empty())
                                 .fixedBy(repair, view.fix("", "module start").when("when.fixed")));
+            } else if (each.code() == ProblemCode.APPLICATION_FAILING
+                    && each.impact() == Impact.NOT_SERVING
+                    && !view.nodes(node -> node.copy() != Condition.Copy.NONE).isEmpty()) {
+                var steps = new ArrayList<>(each.remedies());
+                steps.add(repair.when("when.withoutRetries"));
+                adjusted.add(each.fixedBy(steps));
             } else if (!(repairing && STOPS.contains(each.code()))) {
                 // During a repair, the other node is meant to be stopped.
                 adjusted.add(each);

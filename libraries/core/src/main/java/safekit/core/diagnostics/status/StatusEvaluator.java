@@ -223,7 +223,21 @@ public final class StatusEvaluator {
                 && line.known()) {
             problems.add(ProblemCode.APPLICATION_DOWN.problem().in(line.module()));
         }
-        return (interrupted && line.safe() ? line.unsafe("not safe") : line).withServing(serving);
+        return (interrupted && line.safe()
+                        ? line.unsafe("not safe")
+                        : line.except(unreplicated(line.module())))
+                .withServing(serving);
+    }
+
+    private List<String> unreplicated(String module) {
+        return problems.stream()
+                .filter(
+                        each ->
+                                each.code() == ProblemCode.DATA_NOT_REPLICATED
+                                        && each.module().equals(module))
+                .map(each -> each.subject().item())
+                .distinct()
+                .toList();
     }
 
     /**

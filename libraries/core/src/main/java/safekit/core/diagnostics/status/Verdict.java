@@ -59,6 +59,21 @@ public record Verdict(
             return new Line(module, mode, nodes, known, data, safe, commit, protection);
         }
 
+        /** Names what a failover would leave behind, although the replicated data is safe. */
+        Line except(List<String> paths) {
+            return paths.isEmpty() || !safe
+                    ? this
+                    : new Line(
+                            module,
+                            mode,
+                            serving,
+                            known,
+                            data + ", except " + String.join(", ", paths),
+                            safe,
+                            commit,
+                            protection);
+        }
+
         /** This line with data that is not safe, described by these words. */
         Line unsafe(String words) {
             return new Line(module, mode, serving, known, words, false, commit, protection);

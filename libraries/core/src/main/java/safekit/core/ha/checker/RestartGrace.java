@@ -20,7 +20,9 @@ public record RestartGrace(
     public static final RestartGrace UNUSED =
             new RestartGrace(Presence.RUNNING, 0, Duration.ZERO, Duration.ZERO);
 
-    private static final Duration STABLE = Duration.ofMinutes(1);
+    public static final Duration STABLE = Duration.ofMinutes(1);
+
+    private static final Duration AUTO_RESTARTS = Duration.ofSeconds(30);
 
     /** systemd's default for TimeoutStopSec. Some units have no timeout of their own. */
     private static final Duration JOB_TIMEOUT = Duration.ofSeconds(90);
@@ -28,6 +30,8 @@ public record RestartGrace(
     /** What a check has found. Among the units of one service, a later constant prevails. */
     public enum Presence {
         RUNNING,
+        /** It has crashed, and systemd is about to restart it. */
+        AUTO_RESTART,
         /** It does not run, but may be restarting. */
         MISSING,
         /** systemd is executing a request to stop, start or restart the service. */
@@ -43,7 +47,7 @@ public record RestartGrace(
         Duration sum =
                 switch (presence) {
                     case RUNNING -> lasted.compareTo(STABLE) >= 0 ? Duration.ZERO : missing;
-                    case MISSING -> missing.plus(elapsed);
+                    case MISSING, AUTO_RESTART -> missing.plus(elapsed);
                     case PENDING_JOB, CRASHED -> missing;
                 };
         return new RestartGrace(found, nowNanos, found == presence ? lasted : Duration.ZERO, sum);
@@ -54,6 +58,8 @@ public record RestartGrace(
         return switch (presence) {
             case RUNNING, CRASHED -> false;
             case MISSING -> missing.compareTo(grace) < 0;
+            case AUTO_RESTART ->
+                    missing.compareTo(Collections.max(List.of(grace, AUTO_RESTARTS))) < 0;
             case PENDING_JOB ->
                     unchanged.compareTo(Collections.max(List.of(grace, JOB_TIMEOUT))) < 0;
         };

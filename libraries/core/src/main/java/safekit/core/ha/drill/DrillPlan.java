@@ -28,9 +28,14 @@ import safekit.core.diagnostics.problem.Text;
 public record DrillPlan(
         Drill.Setup setup, ModuleConfig config, @Nullable String victim, boolean loss) {
     /**
-     * The port of the application's TCP checker, preferably one that tests the virtual IP address.
+     * The port of the application's HTTP or TCP checker, preferably one that tests the virtual IP
+     * address.
      */
     public static Optional<Integer> checkedPort(ModuleConfig config, String address) {
+        List<Checker.Http> pages = pages(config, address);
+        if (!pages.isEmpty()) {
+            return Optional.of(pages.getFirst().to().location().port());
+        }
         var ports = new ArrayList<Integer>();
         for (Checker checker : config.checkers()) {
             if (checker instanceof Checker.Tcp tcp && tcp.when() == Checker.When.PRIM) {
@@ -43,6 +48,15 @@ public record DrillPlan(
         return ports.stream().findFirst();
     }
 
+    /** The HTTP checkers that test the application at this address, and so work from any node. */
+    public static List<Checker.Http> pages(ModuleConfig config, String address) {
+        return config.checkers().stream()
+                .filter(each -> each instanceof Checker.Http && each.when() == Checker.When.PRIM)
+                .map(Checker.Http.class::cast)
+                .filter(each -> each.to().location().address().host().equals(address))
+                .toList();
+    }
+
     /**
      * The first process or service whose crash the primary repairs.
      *
@@ -51,7 +65,7 @@ public record DrillPlan(
     public static Optional<MonitoredProcess> killable(ModuleConfig config, List<String> managed) {
         return errd(config).processes().stream()
                 .filter(each -> each.activationClass().equals("prim") && each.atLeast() > 0)
-                .filter(each -> !each.action().equals("noaction"))
+                .filter(each -> !each.action().equals("noaction") && !config.isHelper(each))
                 .filter(
                         each ->
                                 !each.service()

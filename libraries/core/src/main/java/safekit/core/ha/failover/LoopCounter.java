@@ -76,6 +76,11 @@ public record LoopCounter(long initEpochSeconds, int count, long lastEpochSecond
         return limit.counts() && exceeds(limit) && limit.within(nowEpochSeconds - lastEpochSeconds);
     }
 
+    /** The count, or 0 if its window has ended. */
+    public int current(long nowEpochSeconds, LoopLimit limit) {
+        return limit.counts() && limit.within(nowEpochSeconds - initEpochSeconds) ? count : 0;
+    }
+
     private boolean exceeds(LoopLimit limit) {
         return count > limit.maxloop();
     }

@@ -43,7 +43,7 @@ public final class WhatIf {
             boolean failover,
             boolean checkersOn,
             LoopCounter counter,
-            LoopLimit limit,
+            @Nullable LoopLimit limit,
             long nowEpochSeconds) {}
 
     private WhatIf(
@@ -151,13 +151,19 @@ public final class WhatIf {
      * reboot instead.
      */
     private boolean counted(RuleAction action) {
-        if (!action.counted() || !module.limit().counts()) {
+        LoopLimit limit = module.limit(); // Null if the module escalates.
+        if (limit == null && (action == RuleAction.restart || action == RuleAction.stopstart)) {
+            line(
+                    "With recovery=\"escalate\", an application that is starting or overloaded is left alone. Otherwise it is restarted, or fails over if that can help.");
+            return true;
+        }
+        if (!action.counted() || limit == null || !limit.counts()) {
             return false;
         }
         LoopCounter.Counted counted =
-                module.counter().detect(action, module.nowEpochSeconds(), module.limit());
-        int maxloop = module.limit().maxloop();
-        String window = module.limit().interval().toHours() + " h";
+                module.counter().detect(action, module.nowEpochSeconds(), limit);
+        int maxloop = limit.maxloop();
+        String window = limit.interval().toHours() + " h";
         switch (counted.outcome()) {
             case STOP_BY_MAXLOOP ->
                     line(

@@ -51,9 +51,10 @@ public record OverwritePlan(Copy plan, Keep keep, long own, long other, boolean 
 
     /**
      * The same resync, but the receiver saves all that is overwritten: a directory was added since
-     * the nodes were a pair, and no generation record knows what is in it.
+     * the nodes were a pair, and no generation record knows what is in it; or the copies differ
+     * although the records agree.
      */
-    public OverwritePlan withAddedDirectory() {
+    public OverwritePlan savingEverything() {
         return new OverwritePlan(plan, Keep.EVERYTHING, own, other, givenUp);
     }
 }

@@ -55,6 +55,11 @@ public final class Light implements Cloneable {
         /** Whether the start still waits in WAIT Transient for the first value of a resource. */
         record ResourcesAwaited(boolean awaited) implements Event {}
 
+        /**
+         * Whether the node leaves its traffic to the others, because its application has failed.
+         */
+        record Withdrawn(boolean active) implements Event {}
+
         /** Time has passed. {@code now} is in nanoseconds of a monotonic clock. */
         record Tick(long now) implements Event {}
     }
@@ -120,6 +125,7 @@ public final class Light implements Cloneable {
     private ScriptWatch watch = ScriptWatch.begins(0, false);
     private boolean addressed;
     private boolean open;
+    private boolean withdrawn;
     private boolean retired;
     private String waitRule = "";
     private boolean untested;
@@ -148,6 +154,7 @@ public final class Light implements Cloneable {
             case Event.CommandReceived received -> next.commandReceived(received, effects);
             case Event.WaitRule(String label) -> next.waitRule = label;
             case Event.ResourcesAwaited(boolean awaited) -> next.untested = awaited;
+            case Event.Withdrawn(boolean active) -> next.withdraw(active);
             case Event.Tick(long time) -> next.tick(time, effects);
         }
         next.advance(effects);
@@ -251,7 +258,7 @@ public final class Light implements Cloneable {
             addressed = true;
         }
         scripts(ModuleState.UP, Action.start);
-        if (settings.opens()) {
+        if (settings.opens() && !withdrawn) {
             queue(new Work.OpenTraffic());
             open = true;
         }
@@ -302,6 +309,22 @@ public final class Light implements Cloneable {
     }
 
     // ---- events
+
+    /** The traffic is closed before any queued script, and opened after all of them. */
+    private void withdraw(boolean active) {
+        withdrawn = active;
+        if (phase != Phase.RUNNING || !settings.opens() || open != active) {
+            return;
+        }
+        open = !active;
+        var works = new ArrayList<>(queue);
+        if (open) {
+            works.add(new Work.OpenTraffic());
+        } else if (!works.remove(new Work.OpenTraffic())) {
+            works.addFirst(new Work.CloseTraffic());
+        }
+        queue = List.copyOf(works);
+    }
 
     /** Logs a hanging script, and kills it if the module is stopping. */
     private void tick(long time, List<Effect> effects) {

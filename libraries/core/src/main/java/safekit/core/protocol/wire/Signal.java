@@ -60,7 +60,10 @@ public sealed interface Signal {
      *
      * @param number identifies the request
      */
-    record Verify(long number) implements Signal {}
+    record Verify(long number) implements Signal {
+        /** This bit of the number asks for a low rate. Earlier versions compare at full speed. */
+        public static final long SLOW = 1L << 62;
+    }
 
     /**
      * The comparison has ended, and all differences were sent.

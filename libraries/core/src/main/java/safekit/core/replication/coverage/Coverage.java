@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import safekit.core.config.module.replication.Paths;
 import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.problem.Fix;
@@ -15,8 +16,9 @@ import safekit.core.diagnostics.problem.ProblemCode;
  * Decides which of the files that a module's application writes would be missing after a failover.
  *
  * @param covered the paths that are replicated, declared local, or SafeKit's own
+ * @param isBinary whether the file with this path is not text
  */
-public record Coverage(String module, List<String> covered) {
+public record Coverage(String module, List<String> covered, Predicate<String> isBinary) {
     private static final int MAX_LOCATIONS = 10;
 
     /** Several, so that a problem stays open when the application deletes one of them. */
@@ -24,7 +26,7 @@ public record Coverage(String module, List<String> covered) {
 
     public boolean misses(WrittenFile file) {
         return covered.stream().noneMatch(path -> Paths.contains(path, file.path()))
-                && DataFiles.isData(file.path());
+                && DataFiles.isData(file.path(), isBinary);
     }
 
     /** The first few unreplicated files of each location. */

@@ -1,6 +1,7 @@
 package safekit.core.replication.coverage;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import safekit.core.config.module.replication.Paths;
 
@@ -17,15 +18,28 @@ public final class DataFiles {
                             + "|(^/var/lib/docker|/containers/storage)/(?!volumes/[^/]+/_data/)"
                             + "|/(libpod|overlay2|overlay-(containers|images|layers))/");
 
-    /** The transaction logs of MariaDB, and of Kafka or RocksDB. */
+    /**
+     * The transaction logs of MariaDB, MySQL, PostgreSQL, Oracle, Db2, SQL Server, ActiveMQ, Kafka
+     * and RocksDB.
+     */
     private static final Pattern TRANSACTION_LOG =
-            Pattern.compile("(bin(log)?\\.\\d{6}|/ib_logfile\\d+|/0\\d{5,}\\.log)$");
+            Pattern.compile(
+                    "/(pg_wal|pg_xlog|#innodb_redo)/|(bin(log)?\\.\\d{6}|/ib_logfile\\d+|\\.ldf"
+                            + "|/(redo\\w*\\d\\w*|o1_mf_\\w+|S\\d{7}|kahadb/db-\\d+|0\\d{5,})\\.log)$",
+                    Pattern.CASE_INSENSITIVE);
 
     private static final Pattern DISPOSABLE =
             Pattern.compile(
-                    "/(logs?|te?mp|\\.?cache|__pycache__)/|/lock$|/core(\\.\\d+)?$"
-                            + "|\\.(pid|lock|lck|tmp|out|err)$|[._]log([-.][-.\\d]*(gz)?)?$",
+                    "/(te?mp|\\.?cache|__pycache__)/|/lock$|/core(\\.\\d+)?$|\\.(pid|lock|lck|tmp|out|err)$",
                     Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern LOG =
+            Pattern.compile("/logs?/|[._]log([-.][-.\\d]*(gz)?)?$", Pattern.CASE_INSENSITIVE);
+
+    /** Logs that are binary, and still only for people. */
+    private static final Pattern PACKED_LOG =
+            Pattern.compile(
+                    "\\.(gz|xz|bz2|zst|zip|journal~?|hprof|jfr)$|^/var/log/([uwb]tmp|lastlog|faillog)");
 
     /** Directories that many applications share. */
     private static final Pattern SHARED =
@@ -37,9 +51,20 @@ public final class DataFiles {
     private DataFiles() {}
 
     public static boolean isData(String file) {
-        return !TEMPORARY.matcher(file).find()
-                && !SYSTEM.matcher(file).find()
-                && (TRANSACTION_LOG.matcher(file).find() || !DISPOSABLE.matcher(file).find());
+        return isData(file, _ -> false);
+    }
+
+    /** A binary file with the name of a log is taken for a transaction log. */
+    public static boolean isData(String file, Predicate<String> isBinary) {
+        if (TEMPORARY.matcher(file).find() || SYSTEM.matcher(file).find()) {
+            return false;
+        }
+        if (TRANSACTION_LOG.matcher(file).find()) {
+            return true;
+        }
+        return !DISPOSABLE.matcher(file).find()
+                && (!LOG.matcher(file).find()
+                        || (!PACKED_LOG.matcher(file).find() && isBinary.test(file)));
     }
 
     /**

@@ -5,6 +5,7 @@ public enum QuarantineReason {
     SPLIT_BRAIN("both servers went on by themselves, the data of the other one is kept"),
     GIVEN_UP("an administrator gave this data up for that of the other server"),
     ADDED_DIRECTORY("the first resync of an added directory replaced the files of this server"),
+    REPAIR("the copies differed, and an administrator chose that of the other server"),
     FIRST_RESYNC("the first resync replaced the files of this server");
 
     private final String text;

@@ -20,6 +20,7 @@ class CheckerKindsTest {
     private static String example(Checker.Kind kind) {
         return switch (kind) {
             case TCP -> "<tcp ident=\"t\" when=\"prim\"><to addr=\"10.0.0.7\" port=\"80\"/></tcp>";
+            case HTTP -> "<http ident=\"h\" when=\"prim\"><to url=\"http://10.0.0.7/\"/></http>";
             case PING -> "<ping ident=\"p\"><to addr=\"10.0.0.7\"/></ping>";
             case INTF -> "<intf ident=\"i\"><to local_addr=\"10.0.0.7\"/></intf>";
             case IP -> "<ip ident=\"a\"><to addr=\"10.0.0.7\"/></ip>";

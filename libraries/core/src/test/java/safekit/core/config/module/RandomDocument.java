@@ -192,6 +192,13 @@ final class RandomDocument {
                 maybe("interval", SECONDS);
                 out.append("/></").append(tag).append(">");
             }
+            case HTTP -> {
+                set("when", WINDOWS);
+                maybe("action", ACTIONS);
+                out.append("><to url=\"https://h:8443/a?b=%C3%A9\"");
+                maybe("status", List.of("200", "200-299,401"));
+                out.append("/></http>");
+            }
             case CUSTOM -> {
                 set("when", WINDOWS);
                 set("exec", List.of("x.sh", "/bin/x"));

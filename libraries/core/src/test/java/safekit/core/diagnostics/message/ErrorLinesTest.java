@@ -53,4 +53,19 @@ class ErrorLinesTest {
                 .startsWith("Error x")
                 .hasSize(400);
     }
+
+    @Test
+    void a_php_error_is_quoted_without_the_request() {
+        String error = "PHP Parse error:  syntax error in /etc/wiki/LocalSettings.php on line 7";
+        assertThat(
+                        ErrorLines.withoutRequest(
+                                "[php:error] [client 10.0.0.9:4] "
+                                        + error
+                                        + ", referer: http://h/?token=1"))
+                .isEqualTo(error);
+        assertThat(
+                        ErrorLines.withoutRequest(
+                                "[client 10.0.0.9:4] PHP Fatal error:  Uncaught PDOException: 'alice' in /a.php:3"))
+                .matches(ErrorLines::concernsClient);
+    }
 }

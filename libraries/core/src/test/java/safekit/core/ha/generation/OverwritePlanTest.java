@@ -63,6 +63,6 @@ class OverwritePlanTest {
     @Test
     void an_added_directory_is_saved_whatever_the_generations_say() {
         OverwritePlan known = OverwritePlan.of(prim.withNewId(5), second.stale());
-        assertThat(known.withAddedDirectory().keep()).isEqualTo(Keep.EVERYTHING);
+        assertThat(known.savingEverything().keep()).isEqualTo(Keep.EVERYTHING);
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CoverageTest {
     private final Coverage coverage =
-            new Coverage("db", List.of("/var/lib/postgresql/15/main", "/srv/data"));
+            new Coverage("db", List.of("/var/lib/postgresql/15/main", "/srv/data"), _ -> false);
 
     private static WrittenFile written(String path) {
         return new WrittenFile(path, "server");
@@ -70,5 +70,25 @@ class CoverageTest {
         List<WrittenFile> examples = coverage.examples(files);
         assertThat(examples).hasSize(9);
         assertThat(coverage.problems(examples)).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/u02/REDO01.log",
+                "/db2/S0000001.LOG",
+                "/opt/amq/kahadb/db-1.log",
+                "/srv/logs/pg_wal/000000010000000000000001",
+                "/data/log/shop_log.ldf",
+                "/srv/logs/#innodb_redo/#ib_redo9"
+            })
+    void a_transaction_log_is_data(String file) {
+        assertThat(coverage.misses(written(file))).isTrue();
+    }
+
+    @Test
+    void a_binary_log_is_data_unless_it_is_compressed() {
+        assertThat(DataFiles.isData("/srv/logs/tx.log", _ -> true)).isTrue();
+        assertThat(DataFiles.isData("/srv/logs/access.log.1.gz", _ -> true)).isFalse();
     }
 }

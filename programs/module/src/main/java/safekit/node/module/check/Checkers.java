@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import safekit.core.config.module.checker.Checker;
-import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.checker.Replacement;
 import safekit.core.ha.checker.Restarts;
 import safekit.core.ha.checker.Windows;
@@ -38,7 +37,7 @@ public final class Checkers implements AutoCloseable {
         void set(String resource, String value, String checker);
 
         /** Reports why the resource is down. This comes before {@link #set}, each time. */
-        default void downBecause(String resource, Text reason) {}
+        default void downBecause(String resource, Probe.Answer answer) {}
 
         /** No checker sets this resource any more. */
         void remove(String resource);
@@ -118,6 +117,7 @@ public final class Checkers implements AutoCloseable {
     private CheckerTask task(Checker checker) {
         return switch (checker) {
             case Checker.Tcp tcp -> repeated(tcp, tcp.to().interval());
+            case Checker.Http http -> repeated(http, http.to().interval());
             case Checker.Ping ping -> repeated(ping, ping.to().interval());
             case Checker.Ip ip -> repeated(ip, ip.interval());
             case Checker.Module module -> repeated(module, module.to().interval());
@@ -158,6 +158,16 @@ public final class Checkers implements AutoCloseable {
         }
     }
 
+    /** Brings the next test of a built-in checker forward. */
+    public void probeAgain(String resource) {
+        entries.stream()
+                .filter(
+                        entry ->
+                                entry.task instanceof RepeatedProbe
+                                        && entry.checker.resource().equals(resource))
+                .forEach(entry -> entry.task.window(entry.window));
+    }
+
     /** The resources of the checkers that run now. */
     public List<String> activeResources() {
         return entries.stream()
@@ -184,7 +194,7 @@ public final class Checkers implements AutoCloseable {
         for (Entry entry : entriesOf(checker)) {
             if (entry.window == window) {
                 if (!answer.good()) {
-                    results.downBecause(checker.resource(), answer.reason());
+                    results.downBecause(checker.resource(), answer);
                 }
                 set(checker, answer.good() ? Resources.UP : Resources.DOWN);
                 if (answer.good()) {

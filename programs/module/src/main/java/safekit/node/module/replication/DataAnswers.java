@@ -32,7 +32,8 @@ record DataAnswers(
 
     String begin(DataQuestion question) {
         return switch (question) {
-            case RFSVERIFY -> engine.verify();
+            case RFSVERIFY, RFSVERIFY_SLOW ->
+                    engine.verify(question == DataQuestion.RFSVERIFY_SLOW);
             case RFSVERIFY_PROGRESS -> "";
             case RFSDIFF -> {
                 engine.beginEstimate(generation.get());
@@ -43,7 +44,7 @@ record DataAnswers(
 
     DataAnswer answer(DataQuestion question, int from) {
         return switch (question) {
-            case RFSVERIFY -> verified(engine.verification(from));
+            case RFSVERIFY, RFSVERIFY_SLOW -> verified(engine.verification(from));
             case RFSVERIFY_PROGRESS -> {
                 ResyncStatistics now = engine.verificationProgress();
                 yield new DataAnswer(true, 0, List.of("" + now.percent(), "" + now.secondsLeft()));

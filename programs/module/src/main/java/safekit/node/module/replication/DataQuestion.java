@@ -4,6 +4,7 @@ package safekit.node.module.replication;
 public enum DataQuestion {
     /** Does the data of the secondary differ from that of the primary? */
     RFSVERIFY,
+    RFSVERIFY_SLOW,
     /** How far has the verification come? The lines are percent and seconds left, or -1. */
     RFSVERIFY_PROGRESS,
     /** How much has changed since the secondary stopped? */

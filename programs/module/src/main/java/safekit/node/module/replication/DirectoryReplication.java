@@ -29,6 +29,7 @@ import safekit.linux.mount.WriteProtection;
 import safekit.linux.process.OpenPaths;
 import safekit.linux.process.ProcessEntry;
 import safekit.node.module.report.Journal;
+import safekit.node.problem.ProblemFile;
 import safekit.node.setup.ModuleSetup;
 import safekit.replication.DiskProbe;
 import safekit.replication.ReplicatedDirectories;
@@ -51,6 +52,7 @@ public final class DirectoryReplication implements Replication {
     private final Supplier<GenerationRecord> generation;
     private final Journal journal;
     private final String module;
+    private final Path differences;
     private final QuarantineRequests quarantines;
     private final ReplicatedDirectories served;
     private final DiskProbe probe;
@@ -82,6 +84,7 @@ public final class DirectoryReplication implements Replication {
         rfs = setup.config().replication();
         settings = RfsSettings.settings(setup, rfs, incarnation);
         module = setup.home().name();
+        differences = ProblemFile.differences(setup.home()).file();
         options = RfsSettings.options(rfs);
         directories = rfs.directories().size();
         served =
@@ -151,7 +154,10 @@ public final class DirectoryReplication implements Replication {
             case Effect.Receive(long session, OverwritePlan overwriting) -> {
                 protection();
                 logResyncStart(overwriting.plan());
-                to.receive(session, generation.get(), quarantines.forResync(overwriting, added()));
+                to.receive(
+                        session,
+                        generation.get(),
+                        quarantines.forResync(overwriting, added(), Files.exists(differences)));
             }
             case Effect.Lead(long session) -> to.lead(session);
             case Effect.Follow(long session) -> to.follow(session);

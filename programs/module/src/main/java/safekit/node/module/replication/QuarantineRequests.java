@@ -7,6 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.ha.generation.OverwritePlan;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.core.replication.quarantine.ManifestLine;
@@ -25,13 +26,16 @@ record QuarantineRequests(Quarantines all, List<Path> directories, Journal journ
      * The request for a resync; empty when the sender has had everything that is overwritten.
      *
      * @param added whether a directory was added since the nodes were last paired
+     * @param differ whether a verification has found differences, which a full resync then replaces
      */
-    Optional<QuarantineRequest> forResync(OverwritePlan byRecords, boolean added) {
-        OverwritePlan overwriting = added ? byRecords.withAddedDirectory() : byRecords;
+    Optional<QuarantineRequest> forResync(OverwritePlan byRecords, boolean added, boolean differ) {
+        boolean repairs = differ && byRecords.plan() == GenerationComparison.Copy.EVERYTHING;
+        OverwritePlan overwriting = added || repairs ? byRecords.savingEverything() : byRecords;
         if (overwriting.keep() == OverwritePlan.Keep.NOTHING) {
             return Optional.empty();
         }
-        QuarantineReason reason = QuarantineReason.ADDED_DIRECTORY;
+        QuarantineReason reason =
+                added ? QuarantineReason.ADDED_DIRECTORY : QuarantineReason.REPAIR;
         if (byRecords.keep() != OverwritePlan.Keep.NOTHING) {
             reason = byRecords.givenUp() ? QuarantineReason.GIVEN_UP : QuarantineReason.SPLIT_BRAIN;
         }

@@ -210,7 +210,7 @@ class CheckersTest {
         private final AtomicReference<Shown> shown = new AtomicReference<>();
 
         void shows(Substate substate, long epoch) {
-            shown.set(new Shown(new DisplayState(ModuleState.UP, substate), epoch));
+            shown.set(new Shown(new DisplayState(ModuleState.UP, substate), epoch, false));
         }
 
         @Override

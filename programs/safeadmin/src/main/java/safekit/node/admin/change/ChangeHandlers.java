@@ -1,6 +1,7 @@
 package safekit.node.admin.change;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -20,6 +21,7 @@ import safekit.api.catalog.InitOperations;
 import safekit.api.control.ChangePlan;
 import safekit.core.config.IpAddress;
 import safekit.core.config.init.MacroChange;
+import safekit.core.config.init.TemplateFiles;
 import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.module.ConfigEdits;
 import safekit.core.config.module.FilledTemplate;
@@ -27,6 +29,7 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.address.InterfaceConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.service.Mode;
+import safekit.linux.file.DurableFile;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.handler.control.NodeControl;
 import safekit.node.admin.handler.data.ModuleDataHandlers;
@@ -34,23 +37,29 @@ import safekit.node.admin.install.Delivery;
 import safekit.node.admin.install.FreedDirectories;
 import safekit.node.admin.install.NewDirectory;
 import safekit.node.admin.install.Template;
+import safekit.node.admin.install.TemplateOrigins;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
+import safekit.node.home.ModuleHome;
 
 /**
- * Handles {@code module apply}, {@code module set-vip}, {@code module set-macro} and {@code module
- * add-directory}. Thread-safe.
+ * Handles {@code module apply}, {@code module update}, {@code module set-vip}, {@code module
+ * set-macro} and {@code module add-directory}. Thread-safe.
  */
 public final class ChangeHandlers {
     private final DaemonContext context;
+    private final TemplateOrigins origins;
     private final Set<String> changing = ConcurrentHashMap.newKeySet();
 
     public ChangeHandlers(DaemonContext context) {
         this.context = context;
+        origins = new TemplateOrigins(context.modules());
     }
 
     public void register(Handlers handlers) {
         handlers.add(ChangeOperations.APPLY, this::apply);
+        handlers.add(ChangeOperations.UPDATE, this::update);
+        context.board().addSource("the templates", origins::notices);
         handlers.add(ChangeOperations.SET_VIP, this::setVip);
         handlers.add(ChangeOperations.SET_MACRO, this::setMacro);
         handlers.add(ChangeOperations.ADD_DIRECTORY, this::addDirectory);
@@ -58,6 +67,7 @@ public final class ChangeHandlers {
                 List.of(
                         ChangeOperations.APPLY,
                         ChangeOperations.SET_VIP,
+                        ChangeOperations.UPDATE,
                         ChangeOperations.SET_MACRO,
                         ChangeOperations.ADD_DIRECTORY)) {
             handlers.guardForwarding(each, ChangeHandlers::requireOneNode);
@@ -88,6 +98,77 @@ public final class ChangeHandlers {
             return ChangePlan.unchanged(call.module());
         }
         return run(null, call);
+    }
+
+    private ChangePlan update(Call call) throws IOException, CommandFailed {
+        ModuleHome module = context.configured(call);
+        Path record = module.userVar().resolve("template.undo");
+        boolean undo = call.has(ChangeOperations.UNDO);
+        TemplateOrigins.Update wanted =
+                undo
+                        ? lastUpdate(record, call)
+                        : origins.of(module)
+                                .orElseThrow(
+                                        () ->
+                                                new CommandFailed(
+                                                        Code.UNSUPPORTED,
+                                                        call.module()
+                                                                + " was not made from one of SafeKit's generic or published templates"));
+        var choices =
+                new TemplateUpdate.Choices(
+                        Objects.requireNonNullElse(call.find(ChangeOperations.KEEP), List.of()),
+                        Objects.requireNonNullElse(
+                                call.find(ChangeOperations.REPLACE_FILES), List.of()));
+        TemplateUpdate update;
+        try (var merge = TextMerge.in(context.home().var())) {
+            update =
+                    TemplateUpdate.of(
+                            module.active(), wanted.origin(), wanted.latest(), choices, merge);
+        }
+        if (update.after().files().isEmpty()) {
+            return ChangePlan.unchanged(call.module());
+        }
+        String summary =
+                undo
+                        ? "The last update is undone."
+                        : "The module is updated to the current "
+                                + wanted.latest().template()
+                                + ".";
+        if (call.has(Common.DRY_RUN)) {
+            // Only here: the lines may hold secrets, and every role sees the result of a job.
+            return run(update.toChange(summary + "\n" + String.join("\n", update.lines())), call);
+        }
+        try {
+            return run(update.toChange(summary), call);
+        } finally {
+            // The command also fails if the update is active, but the secondary has not started.
+            Set<String> paths = update.before().files().keySet();
+            TemplateFiles active = TemplateOrigins.read(module.active(), paths);
+            if (!undo
+                    && paths.stream()
+                            .anyMatch(
+                                    each ->
+                                            !active.text(each)
+                                                    .equals(update.before().text(each)))) {
+                DurableFile.writePrivately(
+                        record,
+                        (update.after().print() + update.before().print())
+                                .getBytes(StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    private static TemplateOrigins.Update lastUpdate(Path record, Call call)
+            throws IOException, CommandFailed {
+        List<TemplateFiles> both =
+                Files.exists(record) ? TemplateFiles.parse(Files.readString(record)) : List.of();
+        if (both.size() != 2) {
+            throw new CommandFailed(
+                            Code.NOT_FOUND,
+                            "this node has no record of an update of " + call.module())
+                    .advise("run the command on the node where you ran the update");
+        }
+        return new TemplateOrigins.Update(both.getFirst(), both.getLast());
     }
 
     private ChangePlan setVip(Call call) throws IOException, CommandFailed {

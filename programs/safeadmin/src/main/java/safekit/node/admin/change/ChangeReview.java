@@ -68,7 +68,7 @@ record ChangeReview(DaemonContext context, Call call) {
         }
         ModuleConfig before = Objects.requireNonNull(context.modules().active(module.name()));
         List<String> changes =
-                change == null ? differences(before, next) : List.of(change.summary());
+                change == null ? differences(before, next) : change.summary().lines().toList();
         List<String> paths = addedPaths(before, next);
         if (paths.isEmpty()) {
             var effects = new ArrayList<>(effects(xml));

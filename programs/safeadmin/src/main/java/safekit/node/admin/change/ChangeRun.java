@@ -1,6 +1,7 @@
 package safekit.node.admin.change;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
+import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.delivery.ModuleDelivery;
@@ -63,7 +65,7 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
         try {
             switchOver();
             stop();
-            deliver(module);
+            deliver(module, previous);
             applied = true;
             startApplication(plan.active(), before);
         } catch (IOException | CommandFailed failed) {
@@ -140,7 +142,7 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
                         outcome);
     }
 
-    private void deliver(ModuleHome module) throws IOException, CommandFailed {
+    private void deliver(ModuleHome module, Path previous) throws IOException, CommandFailed {
         String source = plan.source();
         if (source != null && !source.equals(nodes().situation().newest())) {
             throw new CommandFailed(Code.CONFLICT, source + " no longer has the newest data");
@@ -149,7 +151,34 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
         if (change == null) {
             delivery.deliverToAll(plan.nodes(), module.name(), call, () -> {});
         } else {
-            delivery.deliverEdit(plan.nodes(), module, change.edit(), call);
+            try {
+                for (var file : change.files().entrySet()) {
+                    write(module, file.getKey(), file.getValue());
+                }
+                delivery.deliverEdit(plan.nodes(), module, change.edit(), call);
+            } catch (IOException | CommandFailed failed) {
+                if (!change.files().isEmpty()
+                        && new Delivery(context.modules(), module).isEdited()) {
+                    FileTree.exchange(previous, module.current());
+                }
+                throw failed;
+            }
+        }
+    }
+
+    private static void write(ModuleHome module, String path, String text) throws IOException {
+        Path file = module.current().resolve(path);
+        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+        if (text.isEmpty()) {
+            Files.deleteIfExists(file);
+        } else {
+            if (Files.notExists(file)) {
+                Files.createFile(file);
+                if (path.startsWith("bin/")) {
+                    FileTree.makeExecutable(file);
+                }
+            }
+            DurableFile.rewrite(file, bytes);
         }
     }
 
@@ -174,7 +203,7 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
                                 : Duration.ofSeconds(seconds()));
         while (true) {
             var down = new TreeSet<>(before.checkers());
-            down.retainAll(tcpCheckers().stream().map(Checker::resource).toList());
+            down.retainAll(connectingCheckers().stream().map(Checker::resource).toList());
             down.removeAll(workingCheckers());
             for (Problem each : failedScripts(active)) {
                 if (!before.failures().contains(each.id())) {
@@ -197,17 +226,19 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
 
     /** The checkers that succeed from this node, which need not be the primary. */
     private Set<String> workingCheckers() throws IOException, CommandFailed {
-        return tcpCheckers().stream()
+        return connectingCheckers().stream()
                 .filter(each -> Probe.of(each, context.home().authorities()).result().good())
                 .map(Checker::resource)
                 .collect(Collectors.toSet());
     }
 
-    private List<Checker> tcpCheckers() throws IOException, CommandFailed {
+    private List<Checker> connectingCheckers() throws IOException, CommandFailed {
         ModuleConfig config = context.modules().active(plan.module());
         return config == null || plan.active().isEmpty()
                 ? List.of()
-                : config.checkers().stream().filter(Checker.Tcp.class::isInstance).toList();
+                : config.checkers().stream()
+                        .filter(each -> each instanceof Checker.Tcp || each instanceof Checker.Http)
+                        .toList();
     }
 
     private List<Problem> failedScripts(List<String> active) throws IOException, CommandFailed {

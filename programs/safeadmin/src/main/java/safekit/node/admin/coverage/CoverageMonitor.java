@@ -17,6 +17,7 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.replication.coverage.Coverage;
 import safekit.core.replication.coverage.WrittenFile;
 import safekit.linux.concurrent.Deadline;
+import safekit.linux.file.BinaryFiles;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.linux.process.ControlGroup;
@@ -83,7 +84,7 @@ public final class CoverageMonitor implements ProblemBoard.Source {
                 try {
                     running.computeIfAbsent(mirror.name(), Application::new)
                             .setServices(
-                                    ModuleServices.managed(mirror.config().user()),
+                                    ModuleServices.started(mirror.config().user()),
                                     ModuleServices.names(mirror.config()));
                 } catch (IOException e) {
                     problems.add(
@@ -131,7 +132,7 @@ public final class CoverageMonitor implements ProblemBoard.Source {
                                     module,
                                     config,
                                     replicated(config),
-                                    new Coverage(module, covered)));
+                                    new Coverage(module, covered, BinaryFiles::isBinary)));
                 });
         return mirrors;
     }

@@ -11,9 +11,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import safekit.core.config.module.checker.Checker;
 import safekit.core.ha.drill.Drill;
+import safekit.core.ha.drill.DrillPlan;
 import safekit.linux.concurrent.Deadline;
 import safekit.node.home.Home;
+import safekit.node.probe.Probe;
+import safekit.node.setup.ActiveConfig;
 
 /** Tests the application as a client would. */
 final class DrillProbe {
@@ -29,6 +33,16 @@ final class DrillProbe {
         Integer port = drill.setup().port();
         if (address == null || port == null) {
             return run(home, drill, command);
+        }
+        for (Checker.Http page :
+                DrillPlan.pages(ActiveConfig.read(home.module(drill.setup().module())), address)) {
+            Probe.Answer answer =
+                    page.to().location().port() == port
+                            ? Probe.of(page, home.authorities()).result()
+                            : Probe.UP;
+            if (!answer.good()) {
+                return answer.why();
+            }
         }
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS);

@@ -3,8 +3,10 @@ package safekit.node.admin.drill;
 import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.DrillOperations;
 import safekit.core.ha.drill.Drill;
@@ -58,7 +60,13 @@ final class IsolatedDrillRun {
                 watch(sandbox);
                 usedMib = sandbox.usedMib();
             } catch (DrillStopped stopped) {
-                progress = progress.endedBy(stopped.problem());
+                boolean outOfMemory = !sandbox.isAlive() && sandbox.ranOutOfMemory();
+                progress =
+                        progress.endedBy(
+                                outOfMemory
+                                        ? IsolatedDrillFailure.inconclusive(
+                                                setup, phrase("isolated.limit.memory"))
+                                        : stopped.problem());
             } finally {
                 thaw(sandbox);
             }
@@ -92,6 +100,15 @@ final class IsolatedDrillRun {
                 awaitFrozen(sandbox);
                 if (next.isRunning() && !next.equals(progress)) {
                     var _ = store.save(next.drill(), next.findings());
+                }
+                Optional<Path> full =
+                        next.drill().outcome() == Drill.Outcome.PASSED
+                                ? sandbox.writtenFullVolume()
+                                : Optional.empty();
+                if (full.isPresent()) {
+                    throw new DrillStopped(
+                            new IsolatedDrillFailure(phrase("isolated.failed.full", full.get()), "")
+                                    .asFault(setup));
                 }
                 progress = next;
             }
@@ -144,6 +161,10 @@ final class IsolatedDrillRun {
         try {
             return context.askModule(call, module(), words);
         } catch (IOException | CommandFailed e) {
+            if (String.valueOf(e.getMessage()).contains("the spool cannot take more")) {
+                throw new DrillStopped(
+                        IsolatedDrillFailure.inconclusive(setup, phrase("isolated.limit.spool")));
+            }
             throw DrillStopped.interrupted(
                     phrase("isolated.unfrozen", Objects.requireNonNullElse(e.getMessage(), e)));
         }

@@ -48,6 +48,7 @@ import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.operation.Json;
 import safekit.node.admin.sandbox.Sandbox;
 import safekit.node.admin.sandbox.SandboxFiles.Progress;
+import safekit.node.errd.ModuleServices;
 import safekit.node.home.ModuleHome;
 import safekit.node.script.Scripts;
 import safekit.node.setup.ActiveConfig;
@@ -244,6 +245,9 @@ final class IsolatedDrills {
                         .or(() -> Sandbox.obstacle(module, setup.secondary()));
         if (obstacle.isPresent()) {
             return refusal(DrillRefusals.because(module.name(), obstacle.get()));
+        }
+        if (ModuleServices.hasQuadlet(ActiveConfig.read(module))) {
+            return refusal(DrillRefusals.because(module.name(), phrase("isolated.refused.nested")));
         }
         var probes = new ArrayList<String>();
         if (Scripts.find(module.userBin(), SandboxFindings.SCRIPT) != null) {

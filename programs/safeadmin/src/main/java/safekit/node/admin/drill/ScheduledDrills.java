@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,7 @@ final class ScheduledDrills implements ProblemBoard.Source {
      */
     private record Attempt(
             ZonedDateTime due,
+            Duration pause,
             Deadline retry,
             CompletableFuture<String> error,
             String previousError) {
@@ -133,11 +135,21 @@ final class ScheduledDrills implements ProblemBoard.Source {
                 !busy.getAsBoolean()
                         && attempts.values().stream().allMatch(each -> each.error().isDone());
         if (idle && last.map(each -> each.retry().hasPassed()).orElse(true)) {
+            // Each attempt freezes the secondary, so they become rare.
+            Duration pause =
+                    last.map(
+                                    each ->
+                                            Collections.min(
+                                                    List.of(
+                                                            each.pause().multipliedBy(2),
+                                                            Duration.ofDays(1))))
+                            .orElse(RETRY);
             attempts.put(
                     module,
                     new Attempt(
                             due,
-                            Deadline.after(RETRY),
+                            pause,
+                            Deadline.after(pause),
                             Threads.supply("drill of " + module, () -> runJob(module)),
                             error));
         }

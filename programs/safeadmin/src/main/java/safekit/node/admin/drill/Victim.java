@@ -2,11 +2,8 @@ package safekit.node.admin.drill;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.ha.drill.DrillPlan;
@@ -22,8 +19,6 @@ import safekit.node.errd.ModuleServices;
 record Victim(MonitoredProcess monitored, List<ProcessEntry> processes) {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(20);
-    private static final Set<String> OWN =
-            Set.of("safekit.node.admin.Main", "safekit.node.module.Main");
 
     static Optional<Victim> of(ModuleConfig config) throws IOException {
         Optional<MonitoredProcess> monitored =
@@ -36,10 +31,7 @@ record Victim(MonitoredProcess monitored, List<ProcessEntry> processes) {
 
     /** A name that matches unrelated processes, such as java, could hit another application. */
     boolean isUnambiguous() {
-        Set<Integer> ids = processes.stream().map(ProcessEntry::id).collect(Collectors.toSet());
-        long roots = processes.stream().filter(each -> !ids.contains(each.parent())).count();
-        return (monitored.service() ? roots > 0 : roots == 1)
-                && processes.stream().allMatch(each -> Collections.disjoint(each.arguments(), OWN));
+        return ApplicationProcesses.isUnambiguous(monitored, processes);
     }
 
     /**

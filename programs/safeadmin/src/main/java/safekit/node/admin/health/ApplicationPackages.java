@@ -80,7 +80,8 @@ public final class ApplicationPackages {
         for (MonitoredProcess each : (errd == null ? Errd.NOTHING : errd).processes()) {
             if (!each.service() && each.atMost() != 0) {
                 installed.addAll(
-                        packages.of(each.name(), List.of("/*bin/" + each.name())).packages());
+                        packages.of(each.name(), List.of(Packages.ANY_BIN + each.name()))
+                                .packages());
             }
         }
         List<String> names =

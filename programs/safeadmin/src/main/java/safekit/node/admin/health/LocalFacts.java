@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
@@ -14,6 +15,7 @@ import safekit.api.CommandFailed;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.network.HeartbeatConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
@@ -124,6 +126,10 @@ public final class LocalFacts {
             throws IOException {
         var facts = new ArrayList<>(application.broken(config));
         facts.addAll(services.packages());
+        Errd errd = Objects.requireNonNullElse(config.errd(), Errd.NOTHING);
+        if (errd.processes().stream().anyMatch(each -> each.name().startsWith("postgres"))) {
+            facts.add(Packages.glibc());
+        }
         if (full) {
             facts.addAll(application.ofUnmanagedServices(config));
         }

@@ -11,12 +11,16 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import safekit.core.diagnostics.health.Fact;
+import safekit.node.admin.install.OptionalFiles;
 
 /**
  * Finds the packages of a service with dpkg or rpm. The queries are slow, so their results are kept
  * until the package database changes. Thread-safe.
  */
 final class Packages {
+    /** The prefix for a program whose directory is unknown. */
+    static final String ANY_BIN = "/*bin/";
+
     private static final Path DPKG = Path.of("/var/lib/dpkg/status");
     private static final Path RPM = Path.of("/var/lib/rpm");
     private static final int NOT_FOUND = 1;
@@ -34,6 +38,14 @@ final class Packages {
      * @param configFiles the configuration files that these packages declare
      */
     record Installed(String databaseVersion, List<Fact> packages, List<String> configFiles) {}
+
+    /** Without the distribution's revision, which does not change how text is sorted. */
+    static Fact glibc() throws IOException {
+        String version =
+                String.join("", query(List.of("getconf"), List.of("GNU_LIBC_VERSION")))
+                        .replace("glibc ", "");
+        return new Fact.InstalledPackage(Fact.GLIBC, Fact.GLIBC, version, "");
+    }
 
     /** A text that changes whenever packages are installed or removed. */
     static String databaseVersion() {
@@ -151,7 +163,9 @@ final class Packages {
         var lines =
                 new LinkedHashSet<>(query(List.of("rpm", "-qa", format, "--"), patterns(service)));
         for (String file : files) {
-            lines.addAll(query(List.of("rpm", "-qf", format), List.of(file)));
+            for (String path : expanded(file)) {
+                lines.addAll(query(List.of("rpm", "-qf", format), List.of(path)));
+            }
         }
         String installer = Files.exists(Path.of("/usr/bin/zypper")) ? "zypper" : "dnf";
         var packages = new ArrayList<Fact>();
@@ -166,6 +180,24 @@ final class Packages {
         List<String> listed = names.isEmpty() ? List.of() : query(List.of("rpm", "-qc"), names);
         return new Installed(
                 version, packages, listed.stream().filter(line -> line.startsWith("/")).toList());
+    }
+
+    /** Unlike dpkg, rpm accepts no pattern. */
+    private static List<String> expanded(String file) throws IOException {
+        if (!file.startsWith(ANY_BIN)) {
+            return List.of(file);
+        }
+        var directories =
+                new ArrayList<>(OptionalFiles.list(Path.of("/usr"), "{bin,sbin,libexec}"));
+        for (String parent : List.of("/usr", "/opt")) {
+            OptionalFiles.list(Path.of(parent), "*")
+                    .forEach(each -> directories.add(each.resolve("bin")));
+        }
+        return directories.stream()
+                .map(each -> each.resolve(file.substring(ANY_BIN.length())))
+                .filter(Files::exists)
+                .map(Path::toString)
+                .toList();
     }
 
     private static List<String> query(List<String> command, List<String> arguments)

@@ -21,10 +21,12 @@ import safekit.core.config.Parsed;
 import safekit.core.config.cluster.Lan;
 import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TemplateValues;
+import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.init.TypedAnswers.VirtualIp;
 import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
+import safekit.core.config.module.application.User;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.ArbiterText;
 import safekit.core.config.module.replication.ReplicatedDirectory;
@@ -44,6 +46,8 @@ import safekit.node.admin.operation.Call;
 import safekit.node.admin.release.ReleaseNodes;
 import safekit.node.admin.topology.Topology;
 import safekit.node.cluster.Cluster;
+import safekit.node.errd.ModuleServices;
+import safekit.node.errd.Systemctl;
 
 /**
  * Creates a module from a template and applies it on all its nodes, after creating a cluster if
@@ -204,7 +208,7 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
         var install = ModuleOperations.INSTALL.arguments().with(Common.MODULE, module);
         String _ = own.call(call.request(install.with(ModuleOperations.ARCHIVE, template(call))));
         try {
-            String xml = filled(answers, cluster, nodes);
+            String xml = withHelpers(filled(answers, cluster, nodes), answers, call);
             String arbiter = new ArbiterQuestion(answers).node();
             if (arbiter != null) {
                 xml = ArbiterText.with(xml, arbiter, Arbiter.DEFAULT_TIMEOUT);
@@ -236,6 +240,25 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
             call.warnWithLabel(
                     "only this node has the record of what init has changed: " + failed.sentence());
         }
+    }
+
+    private static String withHelpers(String xml, InitAnswers answers, Call call)
+            throws IOException {
+        List<String> services = TypedAnswers.services(answers.services());
+        if (!FilledTemplate.has(xml, User.HELPERS)
+                || services.size() < 2
+                || !Systemctl.SYSTEM.isBooted()) {
+            return xml;
+        }
+        String helpers =
+                String.join(", ", new ServiceInspector().helpers(ModuleServices.resolve(services)));
+        if (helpers.isEmpty()) {
+            return xml;
+        }
+        call.step(
+                "These services accept no connections, so their failure causes only their own restart, and no failover: %s. The macro HELPERS lists them."
+                        .formatted(helpers));
+        return FilledTemplate.with(xml, User.HELPERS, helpers);
     }
 
     private static List<String> directories(InitAnswers answers, String xml) {

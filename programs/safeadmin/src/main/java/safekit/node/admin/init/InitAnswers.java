@@ -62,6 +62,7 @@ public record InitAnswers(
                     COMMIT,
                     IMAGE,
                     MonitoringQuestions.PORTS,
+                    MonitoringQuestions.URL,
                     MonitoringQuestions.DRILL);
 
     /** An answer does not fit. It need not be the one that was being checked. */
@@ -324,6 +325,7 @@ public record InitAnswers(
                 case "directory" -> checkDirectories();
                 case COMMIT -> commit();
                 case MonitoringQuestions.PORTS -> new MonitoringQuestions(this).ports();
+                case MonitoringQuestions.URL -> new MonitoringQuestions(this).httpChecker();
                 case MonitoringQuestions.DRILL -> new MonitoringQuestions(this).wantsDrill();
                 case IMAGE -> imageBytes();
                 case "source" -> checkSource();

@@ -10,17 +10,20 @@ import safekit.core.config.init.Proposal;
 import safekit.core.config.init.TcpPort;
 import safekit.core.config.init.TemplateParameter.Use;
 import safekit.core.config.init.TypedAnswers;
+import safekit.core.config.init.UrlCheck;
 import safekit.core.config.module.ConfigEdits;
 import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
+import safekit.core.config.module.checker.HttpUrl;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.drill.IsolatedDrillRefusals;
 import safekit.node.admin.sandbox.Sandbox;
 
-/** The optional questions for the ports to check and for the daily isolated drill. */
+/** The optional questions for the ports and the URL to check, and for the daily isolated drill. */
 record MonitoringQuestions(InitAnswers answers) {
     static final String PORTS = "ports";
+    static final String URL = "url";
     static final String DRILL = "drill";
 
     private static final String DAILY_DRILL = "<drill schedule=\"03:30\"/>";
@@ -39,6 +42,11 @@ record MonitoringQuestions(InitAnswers answers) {
                             List.of(),
                             Use.OPTIONAL,
                             template.reasons(ports)));
+        }
+        if (answers.interactive() && template.isGeneric()) {
+            questions.add(
+                    new Question(
+                            URL, "URL of a page to check", "", List.of(), Use.ADVANCED, List.of()));
         }
         if (canAddDrill()) {
             String text =
@@ -94,6 +102,22 @@ record MonitoringQuestions(InitAnswers answers) {
         return ports;
     }
 
+    /** Empty if no URL was given. */
+    String httpChecker() throws CommandFailed {
+        if (answers.text(URL).isBlank()) {
+            return "";
+        }
+        String checker =
+                UrlCheck.checker(
+                        answers.text(URL), answers.mirror(), answers.text("ip").contains(":"));
+        if (checker == null) {
+            throw new CommandFailed(Code.INVALID_ARGUMENT, "--url needs " + HttpUrl.EXPECTED);
+        }
+        return FilledTemplate.has(answers.xml(), "VIRTUAL_IP")
+                ? checker
+                : checker.replace("%VIRTUAL_IP%", "localhost");
+    }
+
     boolean wantsDrill() throws CommandFailed {
         String typed = answers.given().getOrDefault(DRILL, "no");
         if (TypedAnswers.isNo(typed)) {
@@ -117,6 +141,9 @@ record MonitoringQuestions(InitAnswers answers) {
         String xml = userconfig;
         for (TcpPort port : ports()) {
             xml = ConfigEdits.withChecker(xml, port.checker());
+        }
+        if (!httpChecker().isEmpty()) {
+            xml = ConfigEdits.withChecker(xml, httpChecker());
         }
         return wantsDrill() ? ConfigEdits.withChild(xml, "service", DAILY_DRILL) : xml;
     }

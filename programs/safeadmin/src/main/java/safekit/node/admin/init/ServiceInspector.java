@@ -20,6 +20,7 @@ import safekit.core.config.init.ObservedService.Evidence;
 import safekit.core.config.init.ObservedService.UsedPath;
 import safekit.core.config.init.TcpPort;
 import safekit.core.replication.coverage.DataFiles;
+import safekit.linux.file.BinaryFiles;
 import safekit.linux.mount.MountTable;
 import safekit.linux.process.ControlGroup;
 import safekit.linux.process.Program;
@@ -91,10 +92,17 @@ final class ServiceInspector {
         return Properties.of(List.of(socket)).words("Triggers").toList();
     }
 
-    /** The socket units that are in use for a service. */
+    /**
+     * The socket units that are in use for a service. One that the service runs without is not: it
+     * could expose the service on further addresses.
+     */
     static List<String> sockets(ResolvedService service) throws IOException {
         return Systemctl.SYSTEM.show(service.triggers()).stream()
-                .filter(unit -> unit.isActive() || unit.unitFileState().equals("enabled"))
+                .filter(
+                        unit ->
+                                unit.isActive()
+                                        || (!service.isActive()
+                                                && unit.unitFileState().equals("enabled")))
                 .map(SystemdUnit::id)
                 .filter(id -> id.endsWith(".socket"))
                 .toList();
@@ -146,6 +154,34 @@ final class ServiceInspector {
                 name, !pids.isEmpty(), user, dynamicUser, paths, listeners(unit, pids));
     }
 
+    /** The running services that listen on no socket; none unless another of the services does. */
+    List<String> helpers(List<ResolvedService> services) throws IOException {
+        // Unix datagram sockets are left out, because clients of the system log have them.
+        String sockets = listening("-Hlnp", "-A", "tcp,udp,unix_stream");
+        var helpers = new ArrayList<String>();
+        boolean hasServer = false;
+        for (ResolvedService service : services) {
+            List<Long> pids =
+                    service.allUnits().stream().flatMap(unit -> processesOf(unit.id())).toList();
+            boolean listens = pids.stream().anyMatch(pid -> sockets.contains(",pid=" + pid + ","));
+            hasServer |= listens;
+            if (!listens
+                    && (!pids.isEmpty()
+                            || service.units().stream().anyMatch(SystemdUnit::isBetweenRuns))) {
+                helpers.add(service.name());
+            }
+        }
+        return hasServer ? helpers : List.of();
+    }
+
+    private static String listening(String... options) throws IOException {
+        Program.Result sockets = Program.of("ss").arguments(List.of(options)).run(TIMEOUT);
+        if (!sockets.succeeded()) {
+            throw new IOException("ss failed: " + sockets.errors().strip());
+        }
+        return sockets.output();
+    }
+
     /** The data files that all other services have open for writing. */
     List<String> foreignFiles() {
         return processes.keySet().stream()
@@ -165,7 +201,9 @@ final class ServiceInspector {
         ProcessFiles files = ProcessFiles.of(pid, mounts);
         return files == null
                 ? Stream.empty()
-                : files.written().stream().map(Path::toString).filter(DataFiles::isData);
+                : files.written().stream()
+                        .map(Path::toString)
+                        .filter(file -> DataFiles.isData(file, BinaryFiles::isBinary));
     }
 
     private static Stream<String> ancestors(String file) {
@@ -217,12 +255,8 @@ final class ServiceInspector {
 
     /** ss, unlike /proc/net/tcp6, shows whether an IPv6 socket also accepts IPv4. */
     private static List<TcpPort> listeners(Properties unit, List<Long> pids) throws IOException {
-        Program.Result sockets = Program.of("ss", "-Hltnp").run(TIMEOUT);
-        if (!sockets.succeeded()) {
-            throw new IOException("ss -Hltnp failed: " + sockets.errors().strip());
-        }
         Stream<String> open =
-                sockets.output()
+                listening("-Hltnp")
                         .lines()
                         .filter(
                                 line ->

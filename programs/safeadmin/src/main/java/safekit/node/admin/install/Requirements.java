@@ -205,6 +205,18 @@ public final class Requirements {
                         "MariaDB needs the type mysqld_db_t, PostgreSQL postgresql_db_t",
                         "semanage fcontext -a -t TYPE '%1$s(/.*)?' && restorecon -R %1$s"
                                 .formatted(directory));
+            } else if (!label.text().isEmpty() && !replicated.hasImage()) {
+                label.otherTypeBelow(directory)
+                        .ifPresent(
+                                other ->
+                                        findings.warning(
+                                                replicated.source().of("dir"),
+                                                "%s has files with another SELinux type, such as %s"
+                                                        .formatted(directory, other),
+                                                "on the primary all its files have the label "
+                                                        + label.text()
+                                                        + ", which may forbid uploads or CGI programs",
+                                                "replicate those directories separately, or use an image, which keeps each file's label"));
             }
         } catch (IOException refused) {
             findings.error(

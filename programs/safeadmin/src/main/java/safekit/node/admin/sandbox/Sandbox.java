@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,13 +17,13 @@ import safekit.core.ha.drill.Drill;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.process.ProcessIdentity;
 import safekit.linux.process.Program;
+import safekit.node.admin.install.OptionalFiles;
 import safekit.node.admin.sandbox.SandboxFiles.Progress;
 import safekit.node.admin.sandbox.SandboxFiles.Request;
 import safekit.node.errd.SandboxProcesses;
 import safekit.node.errd.Systemctl;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.setup.ActiveConfig;
 
 /** The transient systemd service in which an isolated drill runs. A node has at most one. */
 public final class Sandbox {
@@ -60,6 +61,7 @@ public final class Sandbox {
     private final ModuleHome module;
     private final ProcessIdentity process;
     private final SandboxFiles files;
+    private final Instant begun = Instant.now();
 
     /** Starts the service, which waits for {@link #begin}. */
     public Sandbox(ModuleHome module, int timeoutSeconds) throws IOException {
@@ -124,12 +126,8 @@ public final class Sandbox {
     public void begin(Drill.Setup setup, List<String> probes, String command) throws IOException {
         Poll.until(
                 TIMEOUT, SandboxService.POLL, () -> Files.exists(files.exchange()) || !isAlive());
-        files.write(
-                new Request(
-                        setup,
-                        probes,
-                        command,
-                        SandboxMounts.of(ActiveConfig.read(module)).missing()));
+        SandboxMounts mounts = SandboxMounts.of(module);
+        files.write(new Request(setup, probes, command, mounts.missing(), mounts.overlaid()));
     }
 
     public Optional<Progress> progress() throws IOException {
@@ -144,6 +142,33 @@ public final class Sandbox {
                 || (scratch.getTotalSpace() > 0
                         && scratch.getUsableSpace() < MIN_SCRATCH_BYTES
                         && scratch.exists());
+    }
+
+    /**
+     * A full volume of the node to which the application has written, which only the overlay made
+     * possible.
+     */
+    public Optional<Path> writtenFullVolume() throws IOException {
+        for (Path layer : OptionalFiles.list(files.scratch(), "tmp.*")) {
+            Path volume = Files.readSymbolicLink(layer.resolve("lower"));
+            if (volume.toFile().getUsableSpace() == 0
+                    && !OptionalFiles.list(layer.resolve("upper"), "*").isEmpty()) {
+                return Optional.of(volume);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Call this after the service has ended. systemd logs the reason a moment later. */
+    public boolean ranOutOfMemory() throws IOException {
+        List<String> query =
+                List.of(
+                        "journalctl",
+                        "--quiet",
+                        "--since=@" + begun.getEpochSecond(),
+                        "UNIT=" + UNIT,
+                        "UNIT_RESULT=oom-kill");
+        return Poll.until(Duration.ofSeconds(2), SandboxService.POLL, () -> !run(query).isEmpty());
     }
 
     public long usedMib() {

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
+import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.diagnostics.problem.Impact;
 import safekit.core.diagnostics.problem.Problem;
@@ -72,6 +73,9 @@ final class SandboxChecks {
                                 scripts.program(custom), _ -> {}, _ -> exited.add(custom));
             } else if (checker instanceof Checker.Tcp tcp && isLocal(tcp.to().address().host())) {
                 active.add(tcp);
+            } else if (checker instanceof Checker.Http http
+                    && isLocal(http.to().location().address().host())) {
+                active.add(http);
             }
         }
     }
@@ -119,7 +123,11 @@ final class SandboxChecks {
 
     Optional<IsolatedDrillFailure> stoppedApplication() throws IOException {
         for (Problem each : application.find()) {
-            if (each.impact() == Impact.NOT_SERVING) {
+            // A helper that cannot start on the secondary is a finding too.
+            if (each.impact() == Impact.NOT_SERVING
+                    || Objects.requireNonNull(config.user())
+                            .words(User.HELPERS)
+                            .contains(each.subject().item())) {
                 return Optional.of(
                         new IsolatedDrillFailure(
                                 phrase("isolated.failed.process", each.subject().item()), ""));
@@ -141,7 +149,7 @@ final class SandboxChecks {
     }
 
     private Probe.Answer answerOf(Checker checker) throws IOException {
-        if (checker instanceof Checker.Tcp) {
+        if (!(checker instanceof Checker.Custom)) {
             return Probe.of(checker, module.home().authorities()).result();
         }
         return exited.contains(checker) || value(checker.resource()).equals(Resources.DOWN)

@@ -28,7 +28,11 @@ public record SandboxFiles(Path top) {
      * @param command the user's probe; may be empty
      */
     public record Request(
-            Drill.Setup setup, List<String> probes, String command, List<String> missingMounts) {}
+            Drill.Setup setup,
+            List<String> probes,
+            String command,
+            List<String> missingMounts,
+            List<String> overlaidMounts) {}
 
     /** How far the drill has come. */
     public record Progress(Drill drill, SandboxFindings findings) {

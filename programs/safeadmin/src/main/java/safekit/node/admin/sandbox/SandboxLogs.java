@@ -77,14 +77,25 @@ final class SandboxLogs {
         for (Path file : userlogs.list()) {
             logs.put(String.valueOf(file.getFileName()), read(file));
         }
+        // Every log gets its share, including one line for its name.
+        int each =
+                Math.clamp(
+                        MAX_LINES
+                                        / Math.max(
+                                                1,
+                                                logs.values().stream()
+                                                        .filter(text -> !text.isBlank())
+                                                        .count())
+                                - 1,
+                        1,
+                        LINES_PER_LOG);
         var lines = new ArrayList<String>();
         logs.forEach(
                 (name, text) -> {
                     List<String> all = application.masked(text).strip().lines().toList();
                     if (!all.isEmpty()) {
                         lines.add("==> " + name + " <==");
-                        lines.addAll(
-                                all.subList(Math.max(0, all.size() - LINES_PER_LOG), all.size()));
+                        lines.addAll(all.subList(Math.max(0, all.size() - each), all.size()));
                     }
                 });
         return lines.stream()

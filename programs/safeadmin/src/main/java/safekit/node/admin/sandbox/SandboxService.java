@@ -68,7 +68,7 @@ public final class SandboxService {
         try {
             Poll.until(Deadline.UNLIMITED, POLL, () -> FILES.read(Request.class).isPresent());
             Request request = FILES.read(Request.class).orElseThrow();
-            Problem problem = run(request.setup());
+            Problem problem = run(request);
             Progress last =
                     FILES.read(Progress.class)
                             .orElse(Progress.begun(request.setup(), request.probes()));
@@ -81,11 +81,12 @@ public final class SandboxService {
     }
 
     /** Returns only if the sandbox ends before safeadmin stops it. */
-    private Problem run(Drill.Setup setup) {
+    private Problem run(Request request) {
+        Drill.Setup setup = request.setup();
         String error;
         try {
             Program.Result result =
-                    Program.of(prepare())
+                    Program.of(prepare(request))
                             .mergeErrors()
                             .maxOutputBytes(MAX_OUTPUT_BYTES)
                             .run(Deadline.UNLIMITED);
@@ -103,7 +104,7 @@ public final class SandboxService {
     }
 
     /** Mounts the scratch space and the views, and returns the command that boots the sandbox. */
-    private List<String> prepare() throws IOException {
+    private List<String> prepare(Request request) throws IOException {
         String script = module.home().bin().resolve("sandbox").toString();
         long bytes = Math.min(module.userVar().toFile().getUsableSpace() / 2, MAX_SCRATCH_BYTES);
         String _ =
@@ -118,7 +119,7 @@ public final class SandboxService {
         var command =
                 new ArrayList<>(
                         List.of("unshare", "--mount", "--propagation=slave", script, "boot"));
-        SandboxMounts.of(config).overlaid().forEach(point -> command.add("overlay=" + point));
+        request.overlaidMounts().forEach(point -> command.add("overlay=" + point));
         for (ReplicatedDirectory each : config.directories()) {
             Path source = Path.of(each.directory()).toRealPath();
             var _ =

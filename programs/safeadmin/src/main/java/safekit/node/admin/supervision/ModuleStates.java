@@ -35,13 +35,15 @@ public record ModuleStates(Supervisor supervisor) {
      * @param consistent whether its data is that of one moment
      * @param ends whether it will stop by itself and not start again
      * @param startEpoch changes with each start of its application
+     * @param failing whether its checks show that clients get no useful answer
      */
     public record SignOfLife(
             @Nullable Phase phase,
             DisplayState state,
             boolean consistent,
             boolean ends,
-            long startEpoch) {}
+            long startEpoch,
+            boolean failing) {}
 
     /** Polls the module's process; null if none runs or it does not answer yet. */
     public @Nullable SignOfLife pulse(String module) throws IOException {
@@ -66,7 +68,8 @@ public record ModuleStates(Supervisor supervisor) {
                 state,
                 !List.of(words).contains("mixture"),
                 List.of(words).contains(ENDS),
-                startEpoch(words[words.length - 1]));
+                startEpoch(words[words.length - 1]),
+                List.of(words).contains("failing"));
     }
 
     private static long startEpoch(String word) {
@@ -82,9 +85,9 @@ public record ModuleStates(Supervisor supervisor) {
     public ModuleSight.Shown shown(String module) throws IOException {
         SignOfLife pulse = supervisor.runs(module) ? pulse(module) : null;
         if (pulse != null) {
-            return new ModuleSight.Shown(pulse.state(), pulse.startEpoch());
+            return new ModuleSight.Shown(pulse.state(), pulse.startEpoch(), pulse.failing());
         }
-        return new ModuleSight.Shown(supervisor.runs(module) ? BEGINNING : STOPPED, 0);
+        return new ModuleSight.Shown(supervisor.runs(module) ? BEGINNING : STOPPED, 0, false);
     }
 
     /** Waits for a state; false on a timeout or if the caller has gone. 0 seconds is no limit. */

@@ -15,7 +15,7 @@ import safekit.core.replication.coverage.WrittenFile;
 import safekit.linux.file.FileTree;
 
 class FindingsTest {
-    private final Coverage coverage = new Coverage("db", List.of());
+    private final Coverage coverage = new Coverage("db", List.of(), _ -> false);
     private final Path directory;
     private final Path data;
     private final Path stored;
@@ -56,7 +56,8 @@ class FindingsTest {
     void a_file_that_is_declared_local_is_forgotten() {
         Findings findings = afterScans(2);
         assertThat(findings.problems(coverage)).hasSize(1);
-        assertThat(findings.problems(new Coverage("db", List.of(data.toString())))).isEmpty();
+        assertThat(findings.problems(new Coverage("db", List.of(data.toString()), _ -> false)))
+                .isEmpty();
         assertThat(new Findings(stored).isEmpty()).isTrue();
     }
 

@@ -19,14 +19,15 @@ class SandboxMountsTest {
                                 mount(4, 1, "/run", "tmpfs"),
                                 mount(5, 1, "/nas", "nfs4"),
                                 mount(6, 5, "/nas/cache", "ext4"),
+                                mount(9, 1, "/mnt/snapshot", "xfs"),
                                 mount(7, 1, "/srv/db", "ext4"),
                                 mount(8, 1, "/srv/other", MountTable.REPLICATED)));
-        SandboxMounts mounts = SandboxMounts.of(table, List.of("/srv/db"));
+        SandboxMounts mounts = SandboxMounts.of(table, List.of("/srv/db"), List.of("/var/log"));
         assertThat(mounts.overlaid()).containsExactly("/", "/var", "/var/log");
-        assertThat(mounts.missing()).containsExactly("/nas", "/srv/other");
+        assertThat(mounts.missing()).containsExactly("/mnt/snapshot", "/nas", "/srv/other");
     }
 
     private static Mount mount(int id, int parent, String point, String type) {
-        return new Mount(id, parent, 8, id, "/", point, List.of("rw"), type, "disk");
+        return new Mount(id, parent, 8, id, "/", point, List.of("rw"), type, "/dev/sda" + id);
     }
 }

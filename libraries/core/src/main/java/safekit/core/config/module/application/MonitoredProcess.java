@@ -62,4 +62,8 @@ public record MonitoredProcess(
     public boolean hasHandler() {
         return !ACTIONS.contains(action);
     }
+
+    public String resource() {
+        return "proc." + name;
+    }
 }

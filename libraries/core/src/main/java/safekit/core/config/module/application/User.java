@@ -21,16 +21,34 @@ public record User(
     /** The variable that lists the services which the scripts start and stop. */
     public static final String SERVICES = "SERVICES";
 
+    /** The variable that lists those of the {@link #SERVICES} that clients do not depend on. */
+    public static final String HELPERS = "HELPERS";
+
+    /** The variable that names the distribution's unit for a template's server. */
+    public static final String REPLACES = "REPLACES";
+
     /** The definition of {@link #SERVICES} that counts, which is the last. */
     public Optional<Variable> servicesVariable() {
-        return variables.reversed().stream()
-                .filter(each -> each.name().equals(SERVICES))
-                .findFirst();
+        return variable(SERVICES);
     }
 
     /** The services that the scripts start, in that order. */
     public List<String> services() {
-        return ScriptReader.words(servicesVariable().map(Variable::value).orElse(""));
+        return words(SERVICES);
+    }
+
+    /** Whether clients are served without this monitored service. */
+    public boolean isHelper(MonitoredProcess process) {
+        return words(HELPERS).stream().anyMatch(process::isService);
+    }
+
+    /** The list in a variable; empty if that is not defined. */
+    public List<String> words(String name) {
+        return ScriptReader.words(variable(name).map(Variable::value).orElse(""));
+    }
+
+    private Optional<Variable> variable(String name) {
+        return variables.reversed().stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
     /** Whether the output of scripts goes to userlog files. */

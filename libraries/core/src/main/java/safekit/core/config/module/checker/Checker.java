@@ -30,7 +30,8 @@ public sealed interface Checker {
         IP(false),
         CUSTOM(false),
         MODULE(true),
-        SPLITBRAIN(false);
+        SPLITBRAIN(false),
+        HTTP(true);
 
         private final boolean mustBeDeclared;
 
@@ -96,6 +97,21 @@ public sealed interface Checker {
         @Override
         public Kind kind() {
             return Kind.TCP;
+        }
+    }
+
+    /** Tests whether a web application gives the expected answer. */
+    @Child(name = "http")
+    record Http(
+            @Setting(name = "ident", required = true) String ident,
+            @Setting(name = "when", required = true) When when,
+            @Setting(name = "action") Action action,
+            @Child(name = "to") HttpTarget to,
+            Source source)
+            implements Checker {
+        @Override
+        public Kind kind() {
+            return Kind.HTTP;
         }
     }
 

@@ -11,6 +11,7 @@ import safekit.core.config.module.checker.Checker.Target;
 import safekit.core.config.module.checker.Checker.When;
 import safekit.core.config.module.service.Mode;
 import safekit.core.config.xml.ElementReader;
+import safekit.core.config.xml.RecordReader;
 import safekit.core.config.xml.XmlElement;
 
 /** Reads {@code <check>}. */
@@ -66,6 +67,7 @@ public final class CheckerReader {
         }
         return switch (kind) {
             case TCP -> tcp(reader);
+            case HTTP -> http(reader);
             case PING -> ping(reader);
             case INTF -> intf(reader);
             case IP -> ip(reader);
@@ -82,14 +84,24 @@ public final class CheckerReader {
         if (to.required("port").isEmpty()) {
             target.set("port", 0);
         }
-        boolean pre = reader.text("when", "").equals(When.PRE.word());
-        Checker tcp =
-                reader.as(Checker.Tcp.class)
-                        .byDefault("when", When.PRIM)
-                        .byDefault("action", pre ? Action.WAIT : Action.RESTART)
-                        .set("to", target.read())
-                        .read();
+        Checker tcp = withAction(reader, Checker.Tcp.class).set("to", target.read()).read();
         return hasTarget(reader, address) ? tcp : null;
+    }
+
+    private static @Nullable Checker http(ElementReader reader) {
+        ElementReader to = reader.section("to");
+        HttpTarget target = to.read(HttpTarget.class);
+        HostAddress address =
+                target.check(to) ? target.location().address() : HostAddress.UNREADABLE;
+        Checker http = withAction(reader, Checker.Http.class).set("to", target).read();
+        return hasTarget(reader, address) ? http : null;
+    }
+
+    private static <T> RecordReader<T> withAction(ElementReader reader, Class<T> kind) {
+        boolean pre = reader.text("when", "").equals(When.PRE.word());
+        return reader.as(kind)
+                .byDefault("when", When.PRIM)
+                .byDefault("action", pre ? Action.WAIT : Action.RESTART);
     }
 
     private static @Nullable Checker ping(ElementReader reader) {

@@ -15,7 +15,8 @@ import safekit.core.config.xml.Source;
 /**
  * {@code <rfs>}: the replicated directories and how they are replicated. If {@code flow} is null,
  * replication uses the network of the heartbeat {@code flow} or of the first one. SafeKit 8 does
- * not have {@code <local>}, {@code commit}, {@code writeback} and {@code compression}.
+ * not have {@code <local>}, {@code commit}, {@code writeback}, {@code verify_days} and {@code
+ * compression}.
  */
 public record Rfs(
         @Child(name = "flow", live = true) @Nullable LanReference flow,
@@ -32,6 +33,14 @@ public record Rfs(
                 Commit commit,
         @Setting(name = "writeback", byDefault = "off") boolean writeback,
         @Setting(name = "compression", byDefault = "off", omitDefault = true) boolean compression,
+        @Setting(
+                        name = "verify_days",
+                        byDefault = "0",
+                        min = 0,
+                        max = 3650,
+                        omitDefault = true,
+                        live = true)
+                int verifyDays,
         @Setting(name = "scripts", byDefault = "off") boolean scripts,
         @Setting(name = "nbremconn", byDefault = "1", max = 64) int connections,
         PacketSizes sizes,

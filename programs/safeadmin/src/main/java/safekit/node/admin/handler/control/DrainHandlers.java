@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import safekit.api.CommandFailed;
 import safekit.api.Done;
 import safekit.api.Operation;
@@ -12,6 +13,7 @@ import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.MaintenanceOperations;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
+import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
 import safekit.core.ha.farm.MemberTable;
@@ -36,6 +38,24 @@ public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
     public void register(Handlers handlers) {
         handlers.addAction(MaintenanceOperations.NODE_DRAIN, this::drain);
         handlers.addAction(MaintenanceOperations.NODE_RESUME, this::resume);
+        handlers.guard(
+                MaintenanceOperations.NODE_DRAIN, call -> warnOfUnreplicatedData(call, _ -> true));
+        handlers.guard(
+                ControlOperations.SWAP,
+                call -> warnOfUnreplicatedData(call, call.module()::equals));
+    }
+
+    private void warnOfUnreplicatedData(Call call, Predicate<String> moves) {
+        context.board().all().stream()
+                .filter(
+                        each ->
+                                each.code() == ProblemCode.DATA_NOT_REPLICATED
+                                        && moves.test(each.module()))
+                .forEach(
+                        each ->
+                                call.warnWithLabel(
+                                        "%s has data in %s, which is not replicated and stays on this node"
+                                                .formatted(each.module(), each.subject().item())));
     }
 
     private void drain(Call call) throws IOException, CommandFailed {

@@ -13,6 +13,8 @@ import safekit.api.control.ControlPlan;
 import safekit.api.control.RepairPlan;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.core.diagnostics.problem.Severity;
 import safekit.core.ha.maintenance.Window;
 import safekit.core.protocol.local.Refusal;
 import safekit.node.admin.context.DaemonContext;
@@ -46,6 +48,7 @@ public record RepairHandlers(DaemonContext context, MaintenanceKeeper keeper) {
 
     private void begin(Call call) throws IOException, CommandFailed {
         var nodes = new NodeControl(context, call);
+        stopFailingApplication(nodes, call);
         ControlPlan.Situation known = nodes.situation();
         Window before = window(call);
         var chosen = new ArrayList<>(RepairPlan.nodes(known, before.isRepair()));
@@ -88,6 +91,26 @@ public record RepairHandlers(DaemonContext context, MaintenanceKeeper keeper) {
         }
         call.step("A shell that is already in such a directory must enter it again: cd \"$PWD\"");
         call.step("Then start the application with: " + moduleStart(call));
+    }
+
+    /**
+     * A module that escalates never stops by itself. The secondary stops first, so nothing fails
+     * over.
+     */
+    private static void stopFailingApplication(NodeControl nodes, Call call)
+            throws IOException, CommandFailed {
+        ControlPlan.Situation known = nodes.situation();
+        String primary = known.newest();
+        if (primary != null
+                && known.isReplicated()
+                && nodes.member(primary).problems().stream()
+                        .anyMatch(
+                                each ->
+                                        each.module().equals(call.module())
+                                                && each.code() == ProblemCode.APPLICATION_FAILING
+                                                && each.severity() == Severity.CRITICAL)) {
+            nodes.run(primary, ControlOperations.MODULE_STOP.arguments(), "has stopped retrying");
+        }
     }
 
     private static void openWindowOn(String node, NodeControl nodes, String module)

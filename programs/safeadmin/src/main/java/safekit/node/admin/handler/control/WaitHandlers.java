@@ -2,6 +2,7 @@ package safekit.node.admin.handler.control;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -12,6 +13,8 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
+import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.core.diagnostics.problem.ProblemCodec;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.node.admin.context.DaemonContext;
@@ -58,8 +61,31 @@ public record WaitHandlers(DaemonContext context) {
                         throw new CommandFailed(Code.TIMEOUT, "the module %s waits".formatted(name))
                                 .advise("%s tells for what", "safekit why -m " + name);
                     }
+                    if (now.isReady()) {
+                        requireApplication(name);
+                    }
                     return now.isReady();
                 });
+    }
+
+    /** A module that escalates is Ready even after a failed start, because it keeps retrying. */
+    private void requireApplication(String name) throws IOException, CommandFailed {
+        ModuleConfig config = context.modules().active(name);
+        if (config == null || !config.service().escalates()) {
+            return;
+        }
+        List<String> lines = context.supervisor().calls().text(name, "pulse").lines().toList();
+        for (var problem : ProblemCodec.parseAll(lines.stream().skip(2).toList())) {
+            if (problem.code() == ProblemCode.START_SCRIPT_FAILED
+                    && lines.getFirst().contains(" failing")) {
+                throw new CommandFailed(
+                                Code.FAILED, "the application of %s does not start".formatted(name))
+                        .because(problem.cause())
+                        .advise(
+                                "\nSafeKit keeps trying. %s shows what to do next",
+                                "safekit status -m " + name);
+            }
+        }
     }
 
     private ReachedState waitState(Call call) throws IOException, CommandFailed {

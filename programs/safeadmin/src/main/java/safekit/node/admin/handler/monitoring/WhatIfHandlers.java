@@ -104,7 +104,7 @@ public record WhatIfHandlers(DaemonContext context) {
                 !known.getOrDefault("usersetting.checker", "on").equals("off")
                         && !known.getOrDefault("usersetting.maintenance", "off").equals("on"),
                 LoopCounterFile.open(home).read(now),
-                service.loopLimit(),
+                service.escalates() ? null : service.loopLimit(),
                 now);
     }
 
