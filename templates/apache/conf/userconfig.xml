@@ -5,7 +5,7 @@
   <macro name="PORT" value="80"/>
   <macro name="DIRECTORY" value="/var/www"/>
   <macro name="SERVICES" value="apache2"/>
-  <service mode="mirror" boot="on">
+  <service mode="mirror" recovery="escalate" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
     </heart>
@@ -18,7 +18,7 @@
         </interface>
       </interface_list>
     </vip>
-    <rfs>
+    <rfs verify_days="30">
       <replicated dir="%DIRECTORY%"/>
     </rfs>
     <user>

@@ -8,11 +8,11 @@
   <macro name="ROUTE_TABLES" value=""/>
   <macro name="INTERFACE" value="eth0"/>
   <macro name="AWS_CLI" value="/usr/bin/aws"/>
-  <service mode="mirror" boot="on">
+  <service mode="mirror" recovery="escalate" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
     </heart>
-    <rfs>
+    <rfs verify_days="30">
       <replicated dir="%DIRECTORY%"/>
     </rfs>
     <user>
@@ -33,7 +33,7 @@
       <custom ident="ocf" when="prim" exec="checker" action="restart"/>
     </check>
     <failover>
-      <![CDATA[ checker ocf_fatal: if (custom.ocf == down && fatal.ocf == up) then stop(); ]]>
+      <![CDATA[ checker ocf_fatal: if (custom.ocf == down && fatal.ocf == up) then stopstart(); ]]>
     </failover>
   </service>
 </safe>

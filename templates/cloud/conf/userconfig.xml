@@ -5,11 +5,11 @@
   <macro name="PORT" value=""/>
   <macro name="DIRECTORY" value="/srv/data"/>
   <macro name="SERVICES" value=""/>
-  <service mode="mirror" boot="on">
+  <service mode="mirror" recovery="escalate" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
     </heart>
-    <rfs>
+    <rfs verify_days="30">
       <replicated dir="%DIRECTORY%"/>
     </rfs>
     <user>

@@ -16,7 +16,7 @@
   <macro name="RUN_OPTIONS" value=""/>
   <macro name="COMMAND" value=""/>
   <macro name="REQUIRES" value=""/>
-  <service mode="mirror" boot="on">
+  <service mode="mirror" recovery="escalate" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
     </heart>
@@ -29,7 +29,7 @@
         </interface>
       </interface_list>
     </vip>
-    <rfs>
+    <rfs verify_days="30">
       <replicated dir="%DIRECTORY%"/>
     </rfs>
     <user>

@@ -3,11 +3,13 @@
 <safe>
   <!-- Services of the application, separated by commas: start_both starts them in this order. -->
   <macro name="SERVICES" value="service1, service2"/>
+  <!-- Those of them that clients do not depend on, such as job runners. They cause no failover. -->
+  <macro name="HELPERS" value=""/>
   <!-- Address that clients use; all nodes have it. -->
   <macro name="VIRTUAL_IP" value="10.1.0.126"/>
   <!-- Port of the application; filtering on the source address keeps a client on its server. -->
   <macro name="PORT" value="80"/>
-  <service mode="farm" boot="on">
+  <service mode="farm" recovery="escalate" boot="on">
     <farm>
       <!-- The lan of the virtual address is among them. -->
       <lan name="default"></lan>
@@ -33,6 +35,7 @@
       <services names="%SERVICES%" class="both" action="stopstart"/>
     </errd>
     <user>
+      <var name="HELPERS" value="%HELPERS%"/>
       <var name="SERVICES" value="%SERVICES%"/>
     </user>
   </service>

@@ -8,11 +8,11 @@
   <macro name="FLOATING_IP_ID" value=""/>
   <macro name="TOKEN_FILE" value="/etc/hetzner-token"/>
   <macro name="INTERFACE" value="eth0"/>
-  <service mode="mirror" boot="on">
+  <service mode="mirror" recovery="escalate" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
     </heart>
-    <rfs>
+    <rfs verify_days="30">
       <replicated dir="%DIRECTORY%"/>
     </rfs>
     <user>
@@ -34,7 +34,7 @@
       <custom ident="ocf" when="prim" exec="checker" action="restart"/>
     </check>
     <failover>
-      <![CDATA[ checker ocf_fatal: if (custom.ocf == down && fatal.ocf == up) then stop(); ]]>
+      <![CDATA[ checker ocf_fatal: if (custom.ocf == down && fatal.ocf == up) then stopstart(); ]]>
     </failover>
   </service>
 </safe>

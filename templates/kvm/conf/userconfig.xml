@@ -9,11 +9,11 @@
   <macro name="HOST_CPU" value=""/>
   <macro name="TPM_STATE" value=""/>
   <macro name="REQUIRES" value="libvirtd.service virt-guest-shutdown.target"/>
-  <service mode="mirror" boot="on">
+  <service mode="mirror" recovery="escalate" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
     </heart>
-    <rfs commit="sync">
+    <rfs commit="sync" verify_days="30">
       <replicated dir="%VM_PATH%/%VM_NAME%"/>
     </rfs>
     <user nicestoptimeout="600s">

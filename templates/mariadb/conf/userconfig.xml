@@ -11,9 +11,9 @@
   <macro name="LOGS" value=""/>
   <!-- User that MariaDB runs as, with the same number on both nodes. -->
   <macro name="DATABASE_USER" value="mysql"/>
-  <!-- The distribution's unit, which systemd must not start while the module is configured. -->
+  <!-- The distribution's unit, in which the server runs. Without one, the scripts start the server directly. -->
   <macro name="REPLACES" value=""/>
-  <service mode="mirror" boot="on">
+  <service mode="mirror" recovery="escalate" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
       <!-- A second network for heartbeats and replication:
@@ -31,7 +31,7 @@
     </vip>
     <!-- With commit="sync", only fsync waits for the secondary. InnoDB syncs each transaction, so a
          failover loses none that was committed. Remove the attribute if you use MyISAM tables. -->
-    <rfs commit="sync">
+    <rfs commit="sync" verify_days="30">
       <replicated dir="%DIRECTORY%">
         <!-- Temporary tables: made anew at each start. -->
         <notreplicated path="ibtmp1"/>
@@ -42,6 +42,9 @@
       <proc name="mariadbd" argregex=" --datadir=%DIRECTORY% " pidfile="%SOCKET%.pid"
             class="prim" action="restart"/>
     </errd>
+    <check>
+      <custom ident="query" when="prim" exec="checker" action="restart"/>
+    </check>
     <user>
       <var name="DIRECTORY" value="%DIRECTORY%"/>
       <var name="LOGS" value="%LOGS%"/>

@@ -11,7 +11,7 @@
   <macro name="STATE" value="/var/lib/safekit-nfs"/>
   <macro name="REPLACES" value="nfs-server nfs-mountd nfsdcld rpc-statd rpc-statd-notify"/>
   <macro name="REQUIRES" value="rpcbind.service rpc_pipefs.target proc-fs-nfsd.mount"/>
-  <service mode="mirror" boot="on">
+  <service mode="mirror" recovery="escalate" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
     </heart>
@@ -24,7 +24,7 @@
         </interface>
       </interface_list>
     </vip>
-    <rfs>
+    <rfs verify_days="30">
       <replicated dir="%DIRECTORY%" image="%SIZE%"/>
       <replicated dir="%STATE%"/>
     </rfs>

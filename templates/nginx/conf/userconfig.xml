@@ -5,9 +5,9 @@
   <macro name="PORT" value="80"/>
   <!-- The same on all nodes, like the pages that it names. -->
   <macro name="CONFIGURATION" value="/etc/nginx/nginx.conf"/>
-  <!-- The distribution's unit, which systemd must not start while the module is configured. -->
+  <!-- The distribution's unit, in which the server runs. Without one, the scripts start the server directly. -->
   <macro name="REPLACES" value=""/>
-  <service mode="farm" boot="on">
+  <service mode="farm" recovery="escalate" boot="on">
     <farm>
       <!-- The lan of the virtual address is among them. -->
       <lan name="default"></lan>
@@ -29,8 +29,8 @@
         </group>
       </loadbalancing_list>
     </vip>
-    <!-- With stopstart, the other nodes take this node's clients until nginx runs again. -->
-    <errd polltimer="5s" detection="immediate" restart_grace="0s">
+    <!-- The other nodes take this node's clients until nginx runs again. -->
+    <errd polltimer="5s" detection="immediate" restart_grace="1s">
       <proc name="nginx" argregex="master process .* -c %CONFIGURATION% " class="both" action="stopstart"/>
     </errd>
     <!-- An answer that takes longer is cut off when nginx is stopped. -->

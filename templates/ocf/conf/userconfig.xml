@@ -5,7 +5,7 @@
   <macro name="DIRECTORY" value="/srv/data"/>
   <!-- The variable OCF_AGENT_PARAMETER sets a parameter, such as OCF_apache_configfile. -->
   <macro name="OCF_AGENTS" value=""/>
-  <service mode="mirror" boot="on">
+  <service mode="mirror" recovery="escalate" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
     </heart>
@@ -18,7 +18,7 @@
         </interface>
       </interface_list>
     </vip>
-    <rfs>
+    <rfs verify_days="30">
       <replicated dir="%DIRECTORY%"/>
     </rfs>
     <user>
@@ -30,7 +30,7 @@
       <custom ident="ocf" when="prim" exec="checker" action="restart"/>
     </check>
     <failover>
-      <![CDATA[ checker ocf_fatal: if (custom.ocf == down && fatal.ocf == up) then stop(); ]]>
+      <![CDATA[ checker ocf_fatal: if (custom.ocf == down && fatal.ocf == up) then stopstart(); ]]>
     </failover>
   </service>
 </safe>

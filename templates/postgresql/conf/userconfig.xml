@@ -11,9 +11,9 @@
   <macro name="VERSION" value=""/>
   <!-- User that PostgreSQL runs as, with the same number on both nodes. -->
   <macro name="DATABASE_USER" value="postgres"/>
-  <!-- The distribution's unit, which systemd must not start while the module is configured. -->
+  <!-- The distribution's unit, in which the server runs. Without one, the scripts start the server directly. -->
   <macro name="REPLACES" value=""/>
-  <service mode="mirror" boot="on">
+  <service mode="mirror" recovery="escalate" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
       <!-- A second network for heartbeats and replication:
@@ -31,15 +31,15 @@
     </vip>
     <!-- With commit="sync", only fsync waits for the secondary. PostgreSQL syncs each transaction,
          so a failover loses none that was committed. Keep synchronous_commit = on. -->
-    <rfs commit="sync">
+    <rfs commit="sync" verify_days="30">
       <replicated dir="%DIRECTORY%">
         <!-- Files of queries that run: nobody needs them after a failover. -->
         <notreplicated regexpath="(^|/)pgsql_tmp"/>
       </replicated>
     </rfs>
     <errd polltimer="10s" detection="immediate">
-      <proc name="postgres" argregex=" -D %DIRECTORY% " pidfile="%DIRECTORY%/postmaster.pid"
-            class="prim" action="restart"/>
+      <proc name="postgres" nameregex="^post(gres|master)$" argregex=" -D %DIRECTORY% "
+            pidfile="%DIRECTORY%/postmaster.pid" class="prim" action="restart"/>
     </errd>
     <user>
       <var name="DIRECTORY" value="%DIRECTORY%"/>
@@ -51,6 +51,7 @@
       <var name="APPLICATION_LOG" value="%DIRECTORY%/log/*.log"/>
     </user>
     <check>
+      <custom ident="query" when="prim" exec="checker" action="restart"/>
       <tcp ident="postgresql" when="prim" action="restart">
         <to addr="%VIRTUAL_IP%" port="%PORT%"/>
       </tcp>

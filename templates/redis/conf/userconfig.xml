@@ -6,7 +6,7 @@
   <macro name="DIRECTORY" value="/var/lib/redis"/>
   <macro name="CONFIGURATION" value="/etc/redis"/>
   <macro name="SERVICES" value="redis-server"/>
-  <service mode="mirror" boot="on">
+  <service mode="mirror" recovery="escalate" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
     </heart>
@@ -20,7 +20,7 @@
       </interface_list>
     </vip>
     <!-- With commit="sync", keep "appendfsync always" in redis.conf. -->
-    <rfs commit="sync">
+    <rfs commit="sync" verify_days="30">
       <replicated dir="%DIRECTORY%"/>
     </rfs>
     <user>
@@ -29,12 +29,13 @@
       <var name="DIRECTORY" value="%DIRECTORY%"/>
       <var name="CONFIGURATION" value="%CONFIGURATION%"/>
       <var name="SERVICES" value="%SERVICES%"/>
-      <var name="APPLICATION_LOG" value="/var/log/redis/*.log"/>
+      <var name="APPLICATION_LOG" value="/var/log/redis/*.log, /var/log/valkey/*.log"/>
     </user>
     <errd polltimer="5s" detection="immediate">
       <services names="%SERVICES%" class="prim" action="restart"/>
     </errd>
     <check>
+      <custom ident="query" when="prim" exec="checker" action="restart"/>
       <tcp ident="redis" when="prim" action="restart">
         <to addr="%VIRTUAL_IP%" port="%PORT%"/>
       </tcp>

@@ -8,7 +8,7 @@
   <!-- A Unix account that is created on each node that lacks it. -->
   <macro name="ACCOUNT" value=""/>
   <macro name="ACCOUNT_ID" value=""/>
-  <service mode="mirror" boot="on">
+  <service mode="mirror" recovery="escalate" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
     </heart>
@@ -23,7 +23,7 @@
     </vip>
     <!-- Samba syncs writes, but not renames and deletions. An image needs dirsync for those, and a
          plain directory the default commit mode. -->
-    <rfs>
+    <rfs verify_days="30">
       <replicated dir="%DIRECTORY%" image="%SIZE%" dirsync="on"/>
       <!-- Accounts, ID mappings, and the identity of the server. -->
       <replicated dir="/var/lib/samba" image="1G" dirsync="on"/>

@@ -146,7 +146,7 @@ class InitTest {
             String file = "safekit/modules/app/conf/userconfig.xml";
             String made = node1.sh("cat " + file).out();
             assertThat(made).contains("<!-- ", "value=\"" + free + "\"", "value=\"service1\"");
-            assertThat(made).contains("<rfs commit=\"sync\">");
+            assertThat(made).contains("<rfs commit=\"sync\" ");
             assertThat(node2.sh("cat " + file).out()).isEqualTo(made);
             Outcome again = init(node1, "--ip", free, "--services", "");
             assertThat(again.exit()).isEqualTo(1);
