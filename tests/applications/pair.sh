@@ -27,7 +27,7 @@ open_pair() { # package
     local each root number
     mkdir -p "$work/cloud" "$work/routes"
     make_hosts "" "$1"
-    for each in node1 node2; do
+    for each in $(all_hosts); do
         root=$work/$each
         sed -i '$d' "$root"/etc/postgresql/15/main/{pg_hba,postgresql}.conf
         : >"$root/etc/machine-id"
@@ -42,6 +42,7 @@ open_pair() { # package
         mkdir "$root/etc/systemd/system/safeadmin.service.d"
         printf '%s\n' '[Service]' 'Environment=SAFEKIT_JAVA_OPTIONS=-XX:TieredStopAtLevel=1' \
             >"$root/etc/systemd/system/safeadmin.service.d/short-lived.conf"
+        if declare -F before_boot >/dev/null; then before_boot "$each"; fi
     done
     start_hosts
     join_cluster node2
