@@ -12,13 +12,13 @@ class VerificationProgressTest {
     @Test
     void each_verification_counts_from_zero() {
         var found = new VerificationResults();
-        long first = found.begin();
+        long first = found.begin(false);
         found.compared(1, 1 << 20);
         assertThat(found.progress(ResyncSize.UNKNOWN).percent()).isEqualTo(-1);
         assertThat(found.progress(TOTAL).percent()).isEqualTo(25);
         found.done(first, 4, 4 << 20, "");
         assertThat(found.view(0).files()).isEqualTo(4);
-        assertThat(found.begin()).isPositive();
+        assertThat(found.begin(false)).isPositive();
         assertThat(found.progress(TOTAL).percent()).isZero();
     }
 
@@ -28,5 +28,15 @@ class VerificationProgressTest {
                 .isEqualTo(30);
         assertThat(new ResyncStatistics(true, 0, 4 << 20, 0, 4, 10).secondsLeft()).isEqualTo(-1);
         assertThat(new ResyncStatistics(true, 1 << 20, -1, 1, -1, 10).secondsLeft()).isEqualTo(-1);
+    }
+
+    @Test
+    void only_a_slow_verification_gives_way_to_a_backup() {
+        var slow = new VerificationResults();
+        slow.begin(true);
+        assertThat(slow.blocksFreeze()).isFalse();
+        assertThat(slow.view(0).problem()).isNotEmpty();
+        slow.begin(false);
+        assertThat(slow.blocksFreeze()).isTrue();
     }
 }
