@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.api.cluster.ClusterImpact;
@@ -33,6 +34,7 @@ import safekit.node.home.ModuleHome;
 import safekit.node.store.GenerationFile;
 
 /** What a network client can find out about a configuration before it saves or applies it. */
+@Tag("extended")
 class DraftsTest {
     private static final String MODULE = "module=mirror";
 

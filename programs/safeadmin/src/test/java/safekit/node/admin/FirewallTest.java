@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.node.home.Home;
@@ -15,6 +16,7 @@ import safekit.node.home.Home;
  * Runs {@code firewallcfg} with the real iptables and nft, each time in a network of its own. A
  * script stands in for firewalld, because the real one would be that of this machine.
  */
+@Tag("extended")
 class FirewallTest {
     private static final Path SAFEBIN = TestNode.ROOT.resolve("packaging/tree/private/bin");
 

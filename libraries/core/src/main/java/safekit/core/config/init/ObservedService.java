@@ -20,7 +20,6 @@ public record ObservedService(
     /** Why a path may belong to the service, the strongest evidence first. */
     public enum Evidence {
         STATE_DIRECTORY,
-        /** A file with data, as opposed to a log or a cache. */
         OPEN_FOR_WRITING,
         /** A directory above a file that is open for writing. */
         ABOVE_OPEN_FILE,
