@@ -113,6 +113,10 @@ public final class RecoverySimulation {
                 each.fault = at == stillBroken ? Fault.NO_START : Fault.NONE;
             }
         }
+        if (stillBroken >= 0) {
+            // That node may still get the role, and then keeps it for the hold time.
+            pass(2 * MINUTE);
+        }
         while (stillBroken == primary && mode == Mode.MIRROR && peer() != Standby.READY) {
             pass(STEP_MILLIS);
         }

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import safekit.core.config.init.ObservedService.Evidence;
 import safekit.core.config.init.ObservedService.UsedPath;
@@ -31,12 +32,14 @@ public final class DirectoryProposal {
                             + "|network|NetworkManager|pki|security|selinux|ssh|ssl|sysconfig|udev|xdg))/");
 
     private final List<String> foreignFiles;
+    private final Predicate<String> isBinary;
     private final Map<String, Text> data = new LinkedHashMap<>();
     private final Map<String, Text> configuration = new LinkedHashMap<>();
     private final Map<String, Text> notReplicated = new LinkedHashMap<>();
     private final Map<String, Text> sharedData = new LinkedHashMap<>();
 
-    private DirectoryProposal(List<String> foreignFiles) {
+    private DirectoryProposal(List<String> foreignFiles, Predicate<String> isBinary) {
+        this.isBinary = isBinary;
         this.foreignFiles = foreignFiles;
     }
 
@@ -46,8 +49,9 @@ public final class DirectoryProposal {
      *
      * @param foreignFiles the data files that other services have open for writing
      */
-    public static Proposal of(List<ObservedService> services, List<String> foreignFiles) {
-        var proposal = new DirectoryProposal(foreignFiles);
+    public static Proposal of(
+            List<ObservedService> services, List<String> foreignFiles, Predicate<String> isBinary) {
+        var proposal = new DirectoryProposal(foreignFiles, isBinary);
         for (ObservedService service : services) {
             service.paths().stream()
                     .filter(path -> path.evidence() != Evidence.ABOVE_OPEN_FILE)
@@ -64,7 +68,7 @@ public final class DirectoryProposal {
         if (evidence == Evidence.STATE_DIRECTORY) {
             addData(name, path, path, phrase("init.data.declared", path, name, "StateDirectory"));
         } else if (evidence == Evidence.OPEN_FOR_WRITING) {
-            if (!isInside(data, path)) {
+            if (DataFiles.isData(path, isBinary) && !isInside(data, path)) {
                 String directory = dataDirectory(service, path);
                 addData(name, path, directory, phrase("init.data.open", directory, name, path));
             }

@@ -29,7 +29,7 @@ class ProposalsTest {
 
     private static Proposal propose(String name, UsedPath... paths) {
         var service = new ObservedService(name, true, "wiki", false, List.of(paths), List.of());
-        return DirectoryProposal.of(List.of(service), List.of("/data/mail/inbox"));
+        return DirectoryProposal.of(List.of(service), List.of("/data/mail/inbox"), _ -> false);
     }
 
     private static Proposal ports(boolean ipv6, String... listeners) {
@@ -63,7 +63,8 @@ class ProposalsTest {
     @Test
     void nothing_is_proposed_for_a_stopped_service() {
         var stopped = new ObservedService("wiki", false, "wiki", false, List.of(STATE), List.of());
-        assertThat(DirectoryProposal.of(List.of(stopped), List.of()).values()).isEmpty();
+        assertThat(DirectoryProposal.of(List.of(stopped), List.of(), _ -> false).values())
+                .isEmpty();
     }
 
     @Test

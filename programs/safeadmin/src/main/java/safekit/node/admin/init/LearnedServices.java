@@ -13,6 +13,7 @@ import safekit.core.config.init.PortProposal;
 import safekit.core.config.init.Proposal;
 import safekit.core.config.init.ServiceAdvice;
 import safekit.core.diagnostics.problem.Text;
+import safekit.linux.file.BinaryFiles;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;
@@ -77,7 +78,8 @@ public record LearnedServices(
             }
             units.add(service.name());
         }
-        Proposal directories = DirectoryProposal.of(observed, inspector.foreignFiles());
+        Proposal directories =
+                DirectoryProposal.of(observed, inspector.foreignFiles(), BinaryFiles::isBinary);
         reasons.addAll(directories.reasons());
         return new LearnedServices(
                 List.copyOf(units),
