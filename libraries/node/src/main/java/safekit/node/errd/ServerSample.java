@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import safekit.core.config.module.application.MonitoredProcess;
@@ -61,8 +62,9 @@ public record ServerSample(
         return table.processes().stream()
                 .filter(
                         each ->
-                                ControlGroup.of(each.id()) instanceof ControlGroup group
-                                        && names.contains(group.unit()))
+                                Optional.ofNullable(ControlGroup.of(each.id()))
+                                        .filter(group -> names.contains(group.unit()))
+                                        .isPresent())
                 .toList();
     }
 

@@ -138,7 +138,10 @@ final class ApplicationFailures {
     }
 
     private List<Problem> open() {
-        Stream<Problem> checkers = failing.stream().map(this::checkerProblem);
+        Stream<Problem> checkers =
+                failing.stream()
+                        .filter(each -> !parts.recovery().explains(each))
+                        .map(this::checkerProblem);
         return Stream.concat(Stream.ofNullable(missingProcess), checkers)
                 .map(each -> each.with("restarts", parts.maxLoop().restarts()))
                 .toList();

@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.DisplayState;
 import safekit.core.base.Substate;
@@ -237,7 +237,7 @@ final class ApplicationRecovery {
         List<MonitoredProcess> failed =
                 parts.health().diagnosis(request.subject()) == Diagnosis.HUNG
                         ? parts.health().killHung()
-                        : Stream.ofNullable(request.process()).toList();
+                        : Optional.ofNullable(request.process()).stream().toList();
         if (remedy != Failure.Remedy.RESTART_ONLY) {
             parts.health().restarted();
         }
@@ -344,6 +344,20 @@ final class ApplicationRecovery {
                 && !incomplete
                 && !recovery.affectsClients()
                 && parts.health().answersClients();
+    }
+
+    /**
+     * Whether this checker fails only because a server does not start, which is reported already.
+     */
+    boolean explains(String checker) {
+        return checker.matches("(tcp|http|custom)\\..*")
+                && recovery.incidents().values().stream()
+                        .filter(each -> each.isDown() && each.persists(now()))
+                        .map(Incident::failure)
+                        .anyMatch(
+                                each ->
+                                        each.affectsClients()
+                                                && each.subject().matches("start_.*|proc\\..*"));
     }
 
     List<Problem> problems() {

@@ -75,7 +75,7 @@ public final class RecoverySimulation {
 
     private RecoverySimulation(long seed) {
         draw = new Draw(seed);
-        mode = Mode.values()[draw.below(Mode.values().length)];
+        mode = List.of(Mode.values()).get(draw.below(Mode.values().length));
         int count =
                 switch (mode) {
                     case LIGHT -> 1;

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import safekit.core.base.ModuleState;
+import safekit.core.diagnostics.message.Message;
+import safekit.core.diagnostics.problem.Impact;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
@@ -122,6 +124,32 @@ public record StatusView(Verdict report) {
                                                         || each.code()
                                                                 == ProblemCode.APPLICATION_FAILING)
                                                 && each.module().equals(earlier.module())));
+    }
+
+    /** Whether this line of a log recurs with each retry of a failure that is an open problem. */
+    public boolean isRetry(Notification event) {
+        Notification.Log log = event.log();
+        if (log == null || event.alarm()) {
+            return false;
+        }
+        boolean missing = log.key() == Message.SERVICE_NOT_RUNNING.key();
+        boolean restart =
+                log.key() == Message.PROCESS_NOT_RUNNING.key()
+                        || log.key() == Message.RESOURCE_DOWN.key()
+                        || event.text().matches("Action restart .*|Local state (PRIM|ALONE|UP) .*");
+        // The retries of a helper do not restart the module.
+        return report.problems().stream()
+                .filter(each -> each.code() == ProblemCode.APPLICATION_FAILING)
+                .filter(
+                        each ->
+                                each.module().equals(event.module())
+                                        && each.node().equals(event.node()))
+                .anyMatch(
+                        each ->
+                                missing
+                                        || (restart
+                                                && (each.severity() == Severity.CRITICAL
+                                                        || each.impact() == Impact.NOT_SERVING)));
     }
 
     /** Marks an event of a module on which a failover drill is running. */

@@ -156,6 +156,7 @@ final class Collector implements AutoCloseable {
         if (alarms.stream().anyMatch(each -> isAheadOf(view, each))) {
             return;
         }
+        events.removeIf(view::isRetry);
         events.replaceAll(view::explain);
         List<Tracked> tracked = List.of();
         if (!view.report().self().isEmpty()) {
