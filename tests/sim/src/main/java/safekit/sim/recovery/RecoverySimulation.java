@@ -182,6 +182,7 @@ public final class RecoverySimulation {
         node.recovery = decision.next();
         if (decision.action() == Recovery.Action.RESTART) {
             service.start();
+            service.excusedAt = service.running ? now : service.excusedAt;
         } else if (decision.action() == Recovery.Action.FAIL_OVER) {
             failovers.removeIf(time -> now - time >= 15 * MINUTE);
             failovers.add(now);
