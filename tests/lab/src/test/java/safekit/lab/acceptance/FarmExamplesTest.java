@@ -88,7 +88,7 @@ class FarmExamplesTest extends OnServers {
         nodes.forEach(Node::start);
         for (int i = 0; i < nodes.size(); i++) {
             Node node = nodes.get(i).becomes("UP Ready");
-            assertThat(node.host().processes("/service1")).hasSize(1);
+            assertThat(node.host().processes("sbin/service1")).hasSize(1);
             assertThat(node.host().processes("sleep 4321")).hasSize(1);
             var resources = new TreeMap<>(CHECKED);
             int place = i;
