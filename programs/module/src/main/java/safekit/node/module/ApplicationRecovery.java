@@ -186,6 +186,7 @@ final class ApplicationRecovery {
         while (!recentRestarts.isEmpty() && now - recentRestarts.getFirst() > interval) {
             recentRestarts.removeFirst();
         }
+        recovery = recovery.serving(shown.substate() != Substate.Transient && servesClients(), now);
         if (shown.substate() == Substate.Transient) {
             return;
         }

@@ -26,6 +26,7 @@ public final class RecoverySimulation {
     private int primary;
     private long now;
     private long trafficAt;
+    private long downAt;
 
     private enum Fault {
         NONE,
@@ -126,6 +127,24 @@ public final class RecoverySimulation {
                     !isActive(node) || node.hasTraffic() == node.services.getFirst().running,
                     "R1 once the faults end, clients reach exactly the running servers");
         }
+        if (mode == Mode.MIRROR) {
+            failBesideBrokenSecondary();
+        }
+    }
+
+    /** A single server would be back as soon as its fault has passed. */
+    private void failBesideBrokenSecondary() {
+        pass(2 * MINUTE);
+        Service server = nodes.get(primary).services.getFirst();
+        nodes.get(1 - primary).services.getFirst().fault = Fault.NO_START;
+        server.fault = Fault.NO_START;
+        server.running = false;
+        pass(draw.between(0, 20 * MINUTE));
+        server.fault = Fault.NONE;
+        pass(2 * MINUTE);
+        Check.that(
+                nodes.get(primary).services.getFirst().running,
+                "R6 a broken secondary does not prolong an outage");
     }
 
     private void disturb() {
@@ -172,6 +191,13 @@ public final class RecoverySimulation {
         if (!isActive(node)) {
             return;
         }
+        if (service.failure.affectsClients()) {
+            node.recovery = node.recovery.serving(service.running, now);
+            downAt = service.running ? downAt : now;
+            if (now - downAt > MINUTE) {
+                failovers.clear();
+            }
+        }
         if (service.running) {
             node.recovery = node.recovery.observed(service.failure.subject()::equals, now);
             service.running = service.fault != Fault.CRASH_LOOP || !draw.oneIn(3);
@@ -187,7 +213,8 @@ public final class RecoverySimulation {
             failovers.removeIf(time -> now - time >= 15 * MINUTE);
             failovers.add(now);
             Check.that(service.failure.affectsClients(), "R3 a helper causes no failover");
-            Check.that(failovers.size() <= 2, "R4 at most one round trip in 15 minutes");
+            Check.that(
+                    failovers.size() <= 2, "R4 at most one round trip in 15 minutes of failures");
             changeRoles();
         }
     }

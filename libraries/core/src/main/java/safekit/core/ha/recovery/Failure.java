@@ -21,8 +21,4 @@ public record Failure(String subject, Remedy remedy) {
     public boolean affectsClients() {
         return remedy != Remedy.RESTART_ONLY;
     }
-
-    boolean isOfStartScript() {
-        return subject.startsWith("start_");
-    }
 }

@@ -2,6 +2,7 @@ package safekit.core.ha.recovery;
 
 import java.util.Collections;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -11,8 +12,9 @@ import java.util.function.Predicate;
  *
  * @param incidents by their subject
  */
-public record Recovery(Map<String, Incident> incidents, Handover handover) {
-    public static final Recovery NONE = new Recovery(Map.of(), new Handover(Standby.READY, 0, 0));
+public record Recovery(Map<String, Incident> incidents, Handover handover, Uptime uptime) {
+    public static final Recovery NONE =
+            new Recovery(Map.of(), new Handover(Standby.READY, 0, 0), Uptime.NONE);
 
     private static final long FIRST_HOLD_MILLIS = 15 * 60_000L;
     private static final long MAX_HOLD_MILLIS = 24 * 3_600_000L;
@@ -38,6 +40,22 @@ public record Recovery(Map<String, Incident> incidents, Handover handover) {
         }
     }
 
+    /**
+     * @param since since when the application serves clients; empty while it does not
+     * @param hasWorked whether it has done so for a minute since this node became the primary
+     */
+    public record Uptime(OptionalLong since, boolean hasWorked) {
+        private static final Uptime NONE = new Uptime(OptionalLong.empty(), false);
+        private static final long WORKING_MILLIS = 60_000;
+
+        private Uptime next(boolean serving, long now) {
+            long begin = since.orElse(now);
+            return serving
+                    ? new Uptime(OptionalLong.of(begin), hasWorked || now - begin >= WORKING_MILLIS)
+                    : new Uptime(OptionalLong.empty(), hasWorked);
+        }
+    }
+
     public enum Action {
         WAIT,
         RESTART,
@@ -55,27 +73,40 @@ public record Recovery(Map<String, Incident> incidents, Handover handover) {
                 incidents
                         .getOrDefault(failure.subject(), Incident.of(failure))
                         .failedAgain(failure);
-        boolean wantsFailover =
-                switch (failure.remedy()) {
-                    case RESTART_ONLY -> false;
-                    case RESTART_FIRST -> !incident.cameUp() || incident.restarts() >= maxRestarts;
-                    case FAILOVER_FIRST -> true;
-                    case FAILOVER_ONLY -> !handover.isRecent(now);
-                };
-        boolean peerIsBetter =
-                peer == Standby.READY || (peer == Standby.UNSTABLE && !incident.cameUp());
-        if (wantsFailover && peerIsBetter) {
-            Standby reason =
-                    incident.cameUp() && !failure.isOfStartScript()
-                            ? Standby.UNSTABLE
-                            : Standby.UNABLE;
+        if (failsOver(incident, peer, maxRestarts, now)) {
+            Standby standby =
+                    peer == Standby.READY || uptime.hasWorked() ? Standby.UNSTABLE : Standby.UNABLE;
             return new Decision(
-                    new Recovery(with(incident).incidents, handover.next(reason, now)),
+                    new Recovery(with(incident).incidents, handover.next(standby, now), uptime),
                     Action.FAIL_OVER);
         }
         return failure.remedy() != Failure.Remedy.FAILOVER_ONLY && incident.isRestartDue(now)
                 ? new Decision(with(incident.restarted(now)), Action.RESTART)
                 : new Decision(with(incident), Action.WAIT);
+    }
+
+    /**
+     * A failover that has not helped is undone. The retries then take place where the application
+     * last worked, as on a single server.
+     */
+    private boolean failsOver(Incident incident, Standby peer, int maxRestarts, long now) {
+        boolean restartsFailed = !incident.cameUp() || incident.restarts() >= maxRestarts;
+        boolean isFirstTry = peer == Standby.READY;
+        boolean isBetter =
+                isFirstTry
+                        || (peer == Standby.UNSTABLE && !(uptime.hasWorked() && incident.cameUp()));
+        return isBetter
+                && switch (incident.failure().remedy()) {
+                    case RESTART_ONLY -> false;
+                    case RESTART_FIRST -> restartsFailed;
+                    case FAILOVER_FIRST -> isFirstTry || restartsFailed;
+                    case FAILOVER_ONLY -> !isFirstTry || !handover.isRecent(now);
+                };
+    }
+
+    /** Notes whether the application as a whole serves clients now. */
+    public Recovery serving(boolean serving, long now) {
+        return new Recovery(incidents, handover, uptime.next(serving, now));
     }
 
     /** Notes which subjects work now, and forgets those that have worked for long enough. */
@@ -84,12 +115,12 @@ public record Recovery(Map<String, Incident> incidents, Handover handover) {
         open.replaceAll(
                 (subject, incident) -> works.test(subject) ? incident.working(now) : incident);
         open.values().removeIf(incident -> incident.isOver(now));
-        return new Recovery(open, handover);
+        return new Recovery(open, handover, uptime);
     }
 
     /** After a change of role, the earlier failures concern nothing that runs on this node. */
     public Recovery withoutIncidents() {
-        return new Recovery(Map.of(), handover);
+        return new Recovery(Map.of(), handover, Uptime.NONE);
     }
 
     /** What this node tells its peer. */
@@ -105,6 +136,6 @@ public record Recovery(Map<String, Incident> incidents, Handover handover) {
     private Recovery with(Incident incident) {
         var all = new TreeMap<>(incidents);
         all.put(incident.failure().subject(), incident);
-        return new Recovery(all, handover);
+        return new Recovery(all, handover, uptime);
     }
 }

@@ -6,9 +6,9 @@ import safekit.core.config.Word;
 /** What the primary can expect from a failover. Each node tells its peer in {@link #RESOURCE}. */
 public enum Standby implements Word {
     READY,
-    /** It has recently handed over an application that started, but kept failing. */
+    /** It has recently handed over a failing application, and takes it back if that is no help. */
     UNSTABLE,
-    /** It cannot take over, or has recently handed over an application that did not start. */
+    /** It cannot take over, or has recently returned an application that never worked on it. */
     UNABLE;
 
     public static final String RESOURCE = "recovery.standby";

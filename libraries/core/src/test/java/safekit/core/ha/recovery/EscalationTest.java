@@ -25,9 +25,9 @@ class EscalationTest {
     }
 
     private void worksFor(long millis) {
-        recovery = recovery.observed(_ -> true, now);
+        recovery = recovery.observed(_ -> true, now).serving(true, now);
         now += millis;
-        recovery = recovery.observed(_ -> true, now);
+        recovery = recovery.observed(_ -> true, now).serving(true, now);
     }
 
     @Test
@@ -53,6 +53,21 @@ class EscalationTest {
         assertThat(fails(SERVER, Standby.UNSTABLE)).isEqualTo(Action.RESTART);
         worksFor(MINUTE);
         assertThat(fails(SERVER, Standby.READY)).isEqualTo(Action.FAIL_OVER);
+        assertThat(recovery.standby(now)).isEqualTo(Standby.UNSTABLE);
+    }
+
+    @Test
+    void an_application_that_never_worked_here_returns_for_good() {
+        var page = new Failure("http.site", Remedy.FAILOVER_ONLY);
+        assertThat(fails(page, Standby.UNSTABLE)).isEqualTo(Action.FAIL_OVER);
+        assertThat(recovery.standby(now)).isEqualTo(Standby.UNABLE);
+    }
+
+    @Test
+    void the_node_where_it_last_worked_takes_it_back() {
+        worksFor(MINUTE);
+        assertThat(fails(SERVER, Standby.UNSTABLE)).isEqualTo(Action.RESTART);
+        assertThat(fails(SERVER, Standby.UNSTABLE)).isEqualTo(Action.FAIL_OVER);
         assertThat(recovery.standby(now)).isEqualTo(Standby.UNSTABLE);
     }
 
