@@ -44,3 +44,35 @@ test('a directory is added from the node that has its files', async ({ page }) =
     .toBe('kept');
   await shows(page, node2, 'PRIM Ready');
 });
+
+test('an update asks about a conflicting edit, and is undone', async ({ page }) => {
+  const files = `${lab.safe}/modules/old`;
+  const firstLine = () => node1.sh(`head -n 1 ${files}/bin/start_prim`);
+  for (const node of lab.nodes) await node.sh(`mkdir ${lab.replicated}-old`);
+  await node1.sh(`
+    safekit module install -m old ${lab.safe}/Application_Modules/generic/mirror.safe
+    sed -i 's/service1, service2//; s|/repdir|${lab.replicated}-old|; s/10.1.0.126/${lab.virtualIp(2)}/' ${files}/conf/userconfig.xml
+    sed -i '/^bin.start_prim:#!/s/$/ -u/' ${files}/conf/template.origin
+    sed -i '1s/$/ -x/' ${files}/bin/start_prim
+    safekit -H node1,node2 -E old`);
+  await openConsole(page, node1);
+  const module = page.getByRole('article', { name: 'old' });
+  const dialog = await choose(module, 'Update from its template');
+  const showPlan = dialog.getByRole('button', { name: 'Show the plan' });
+  await showPlan.click();
+  await expect(dialog.getByRole('radiogroup')).toContainText(/bin\/start_prim.* -x/s);
+  await expect(showPlan).toBeDisabled();
+  await dialog.getByLabel('Replace my file').check();
+  await review(page, 'change-update-conflict');
+  await showPlan.click();
+  await expect(dialog).toContainText('Apply the configuration on node1 and node2.');
+  await review(page, 'change-update');
+  await confirm(page, 'Apply to old');
+  await expect.poll(firstLine, { timeout: TRANSITION }).not.toContain('-x');
+  await expect(page.getByText('safekit module update -m old')).toBeHidden({ timeout: TRANSITION });
+
+  const undo = await choose(module, 'Undo the last update');
+  await undo.getByRole('button', { name: 'Show the plan' }).click();
+  await confirm(page, 'Apply to old');
+  await expect.poll(firstLine, { timeout: TRANSITION }).toContain('-x');
+});

@@ -1,7 +1,5 @@
 import {
   Alert,
-  CodeBlock,
-  CodeBlockCode,
   FormGroup,
   FormSelect,
   FormSelectOption,
@@ -20,7 +18,9 @@ import { nodeNames } from '../live/moduleView';
 import { useModule } from '../live/useModules';
 import { ConfirmDialog } from '../ui/ConfirmDialog';
 import { formatList } from '../ui/format';
-import { commandOf, post } from './requests';
+import { Output } from '../ui/Output';
+import { ConflictChoices } from './ConflictChoices';
+import { commandOf, type Conflict, conflictsOf, post } from './requests';
 
 type Plan = Schema<'ChangePlan'>;
 
@@ -39,30 +39,44 @@ export function ChangeDialog({ action, onClose }: Props) {
   const [typed, setTyped] = useState(action.values?.directory ?? '');
   const [chosen, setChosen] = useState<string>();
   const [checked, setChecked] = useState<{ command: string; plan: Plan }>();
+  const [conflicts, setConflicts] = useState<Conflict[]>([]);
   const choices =
     kind === 'setVip'
       ? (view?.layout?.virtualIps ?? []).map(({ address }) => address)
       : ['', ...nodeNames(view?.nodes ?? [])];
-  const change = { kind, module, value: typed.trim(), choice: (chosen ?? choices[0]) || undefined };
+  const change = {
+    kind,
+    module,
+    value: typed.trim(),
+    choice: (chosen ?? choices[0]) || undefined,
+    conflicts,
+  };
   const command = commandOf(change);
   // A plan is valid only for the input from which it was made.
   const plan = checked?.command === command ? checked.plan : undefined;
   const needsValue = kind === 'setVip' || kind === 'addDirectory';
   const isUpdate = kind === 'update' || kind === 'undoUpdate';
   const title = t(`actions:label.${kind}`);
-  const run = async () => {
-    if (plan) await launch(post(change, node, false) as Promise<{ data?: Job }>, node, title);
-    else setChecked({ command, plan: (await result(post(change, node, true))) as Plan });
+  const isIncomplete = (needsValue && !change.value) || conflicts.some((each) => !each.resolution);
+  const check = async () => {
+    try {
+      setChecked({ command, plan: (await result(post(change, node, true))) as Plan });
+    } catch (error) {
+      const found = conflictsOf(error);
+      if (found.length === 0) throw error;
+      setConflicts([...conflicts, ...found]);
+    }
   };
+  const apply = () => launch(post(change, node, false) as Promise<{ data?: Job }>, node, title);
   return (
     <ConfirmDialog
       title={title}
       confirm={plan ? t(plan.active.length > 0 ? 'restart' : 'apply', { module }) : t('showPlan')}
       command={{ text: command, node }}
-      isDisabled={(needsValue && !change.value) || plan?.outcome === 'UNCHANGED'}
+      isDisabled={isIncomplete || plan?.outcome === 'UNCHANGED'}
       isWide={isUpdate}
       staysOpen={!plan}
-      run={run}
+      run={plan ? apply : check}
       onClose={onClose}
     >
       {needsValue && (
@@ -87,10 +101,10 @@ export function ChangeDialog({ action, onClose }: Props) {
           </FormGroup>
         </>
       )}
+      {isUpdate && !plan && <p>{t(`${kind}Hint`)}</p>}
+      {!plan && <ConflictChoices conflicts={conflicts} onChange={setConflicts} />}
       {isUpdate && plan && plan.changes.length > 1 && (
-        <CodeBlock>
-          <CodeBlockCode>{plan.changes.slice(1).join('\n')}</CodeBlockCode>
-        </CodeBlock>
+        <Output text={plan.changes.slice(1).join('\n')} />
       )}
       {plan && <Steps plan={plan} />}
     </ConfirmDialog>

@@ -112,6 +112,7 @@ record TemplateUpdate(TemplateFiles before, TemplateFiles after, List<String> li
         return new TemplateUpdate(before.with(path, old), after.with(path, text), all);
     }
 
+    /** The console reads the paths from the cause. */
     private static CommandFailed conflict(Map<String, List<String>> conflicts) {
         var details = new StringBuilder();
         conflicts.forEach(
