@@ -48,11 +48,18 @@ public final class HealthCheck {
      * former secondary carries the other node's ids; then the node with the newest or most data.
      */
     private static NodeFacts reference(List<NodeFacts> nodes) {
+        boolean sizesAreComparable =
+                nodes.stream().map(node -> node.all(Fact.Contents.class).size()).distinct().count()
+                        == 1;
         Comparator<NodeFacts> rank =
                 Comparator.comparing(NodeFacts::isActive)
                         .thenComparingInt(OwnerChecks::ownershipScore)
                         .thenComparing(HealthCheck::hasNewestData)
-                        .thenComparingLong(node -> node.isActive() ? 0 : StorageChecks.bytes(node));
+                        .thenComparingLong(
+                                node ->
+                                        node.isActive() || !sizesAreComparable
+                                                ? 0
+                                                : StorageChecks.bytes(node));
         return nodes.stream()
                 .reduce((best, next) -> rank.compare(next, best) > 0 ? next : best)
                 .orElseThrow();

@@ -57,7 +57,7 @@ final class OwnerSample {
         while (!sample.directories.isEmpty() && sample.mayContinue()) {
             sample.list(sample.directories.remove());
         }
-        return sample.facts(directory.directory());
+        return sample.facts(directory.directory(), sample.deadline.hasPassed());
     }
 
     private boolean mayContinue() {
@@ -112,7 +112,8 @@ final class OwnerSample {
         };
     }
 
-    private List<Fact> facts(String directory) throws IOException {
+    /** After a timeout the size is left out, or the busier node would seem to have less data. */
+    private List<Fact> facts(String directory, boolean timedOut) throws IOException {
         users.remove(0L);
         groups.remove(0L);
         var facts = new ArrayList<>(AccountFacts.lookUp(keys(users), keys(groups)));
@@ -129,7 +130,9 @@ final class OwnerSample {
                             owners.stream().anyMatch(uid -> !gid.equals(primaryGroups.get(uid)));
                     facts.add(new Fact.Owner(directory, Fact.Kind.GROUP, gid, shared));
                 });
-        facts.add(new Fact.Contents(directory, bytes));
+        if (!timedOut) {
+            facts.add(new Fact.Contents(directory, bytes));
+        }
         return facts;
     }
 
