@@ -79,10 +79,6 @@ public final class ModuleServices {
     public static boolean hasQuadlet(ModuleConfig config) throws IOException {
         return Systemctl.SYSTEM.isBooted()
                 && Systemctl.SYSTEM.show(managed(config.user())).stream()
-                        .anyMatch(
-                                unit ->
-                                        unit.properties()
-                                                .getOrDefault("SourcePath", "")
-                                                .matches(".*\\.(container|kube|pod)"));
+                        .anyMatch(SystemdUnit::isQuadlet);
     }
 }

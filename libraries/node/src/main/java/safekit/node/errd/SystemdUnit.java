@@ -55,6 +55,11 @@ public record SystemdUnit(Map<String, String> properties) {
         return property("UnitFileState");
     }
 
+    /** Whether Podman has generated the unit. */
+    public boolean isQuadlet() {
+        return property("SourcePath").matches(".*\\.(container|kube|pod)");
+    }
+
     /** The path of the unit file. */
     public String fragmentPath() {
         return property("FragmentPath");

@@ -25,12 +25,16 @@ import safekit.node.errd.Systemctl;
  * @param template the template of the catalog, if one of the services has one
  */
 public record LearnedServices(
-        List<String> units, Proposal directories, Proposal ports, @Nullable String template) {
+        List<String> units,
+        Proposal directories,
+        Proposal ports,
+        @Nullable String template,
+        boolean hasQuadlet) {
     static final LearnedServices NOTHING = withoutProposal(List.of());
 
     private static LearnedServices withoutProposal(List<Text> reasons) {
         return new LearnedServices(
-                List.of(), new Proposal(List.of(), reasons), Proposal.NONE, null);
+                List.of(), new Proposal(List.of(), reasons), Proposal.NONE, null, false);
     }
 
     /** A failure is reported in place of the proposal, so that the answers can still be typed. */
@@ -88,6 +92,7 @@ public record LearnedServices(
                 observed.stream()
                         .flatMap(each -> ServiceAdvice.template(each.name()).stream())
                         .findFirst()
-                        .orElse(null));
+                        .orElse(null),
+                services.stream().anyMatch(each -> each.units().getFirst().isQuadlet()));
     }
 }

@@ -71,6 +71,7 @@ record MonitoringQuestions(InitAnswers answers) {
         ModuleConfig config = ModuleReader.read("", xml, Map.of()).value();
         return config != null
                 && config.drill() == null
+                && !answers.template().learned().hasQuadlet()
                 && IsolatedDrillRefusals.ofModule(config).isEmpty();
     }
 
@@ -131,7 +132,7 @@ record MonitoringQuestions(InitAnswers answers) {
         if (!canAddDrill()) {
             throw new CommandFailed(
                     Code.INVALID_ARGUMENT,
-                    "this template cannot be tested in isolation, or has its own <drill>: omit --drill");
+                    "this application cannot be tested in isolation, or its template has its own <drill>: omit --drill");
         }
         return true;
     }
