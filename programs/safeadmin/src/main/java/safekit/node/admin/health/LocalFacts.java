@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import safekit.api.CommandFailed;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
@@ -116,7 +117,13 @@ public final class LocalFacts {
             topics.put(Topic.SELINUX, () -> SelinuxFacts.of(applied, module, config));
         }
         if (full) {
-            topics.put(Topic.CONFIGURATION, services::configuration);
+            topics.put(
+                    Topic.CONFIGURATION,
+                    () ->
+                            Stream.concat(
+                                            services.configuration().stream(),
+                                            AppArmorFacts.of(config).stream())
+                                    .toList());
             topics.put(Topic.NETWORK, () -> network(applied, module, config, state));
         }
         return topics;
