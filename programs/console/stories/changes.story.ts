@@ -50,11 +50,11 @@ test('an update asks about a conflicting edit, and is undone', async ({ page }) 
   const firstLine = () => node1.sh(`head -n 1 ${files}/bin/start_prim`);
   for (const node of lab.nodes) await node.sh(`mkdir ${lab.replicated}-old`);
   await node1.sh(`
-    safekit module install -m old ${lab.safe}/Application_Modules/generic/mirror.safe
+    ${lab.safe}/safekit module install -m old ${lab.safe}/Application_Modules/generic/mirror.safe
     sed -i 's/service1, service2//; s|/repdir|${lab.replicated}-old|; s/10.1.0.126/${lab.virtualIp(2)}/' ${files}/conf/userconfig.xml
     sed -i '/^bin.start_prim:#!/s/$/ -u/' ${files}/conf/template.origin
     sed -i '1s/$/ -x/' ${files}/bin/start_prim
-    safekit -H node1,node2 -E old`);
+    ${lab.safe}/safekit -H node1,node2 -E old`);
   await openConsole(page, node1);
   const module = page.getByRole('article', { name: 'old' });
   const dialog = await choose(module, 'Update from its template');
