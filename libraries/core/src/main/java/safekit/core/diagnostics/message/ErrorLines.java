@@ -28,6 +28,7 @@ public final class ErrorLines {
             Pattern.compile(
                             "(?i:[\\[:](note|notice|info|warn|warning)])|\\b(INFO|DEBUG|WARN|WARNING|STATEMENT)\\b"
                                     + "|statement: |>>> |system is (starting up|shutting down)|^pg_ctl: could not start"
+                                    + "|^Error: \\S*/pg_ctl .* exited with status"
                                     + "|LOG: +(invalid record length|invalid magic number|unexpected pageaddr)")
                     .asPredicate();
 

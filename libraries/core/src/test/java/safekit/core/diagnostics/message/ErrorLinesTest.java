@@ -21,6 +21,13 @@ class ErrorLinesTest {
     }
 
     @Test
+    void the_command_line_of_pg_ctlcluster_does_not_displace_the_cause() {
+        String wrapper =
+                "Error: /usr/lib/postgresql/15/bin/pg_ctl /usr/lib/postgresql/15/bin/pg_ctl start -D /db exited with status 1:\n";
+        assertThat(ErrorLines.quote(wrapper + "FATAL:  no space")).isEqualTo("FATAL: no space");
+    }
+
+    @Test
     void systemd_is_quoted_only_if_the_application_has_logged_no_error() {
         String systemd = "2026-03-01T10:00:00+0000 a systemd[1]: Failed to start Redis.\n";
         String redis = "2026-03-01T10:00:00+0000 a redis-server[9]: Bad directive\n";
