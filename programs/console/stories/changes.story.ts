@@ -68,8 +68,8 @@ test('an update asks about a conflicting edit, and is undone', async ({ page }) 
   await expect(dialog).toContainText('Apply the configuration on node1 and node2.');
   await review(page, 'change-update');
   await confirm(page, 'Apply to old');
-  await expect.poll(firstLine, { timeout: TRANSITION }).not.toContain('-x');
-  await expect(page.getByText('safekit module update -m old')).toBeHidden({ timeout: TRANSITION });
+  await expect(page.getByText('Succeeded on node1')).toBeVisible({ timeout: TRANSITION });
+  expect(await firstLine()).toBe('#!/bin/sh');
 
   const undo = await choose(module, 'Undo the last update');
   await undo.getByRole('button', { name: 'Show the plan' }).click();

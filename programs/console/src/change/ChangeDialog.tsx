@@ -101,7 +101,7 @@ export function ChangeDialog({ action, onClose }: Props) {
           </FormGroup>
         </>
       )}
-      {isUpdate && !plan && <p>{t(`${kind}Hint`)}</p>}
+      {isUpdate && !plan && conflicts.length === 0 && <p>{t(`${kind}Hint`)}</p>}
       {!plan && <ConflictChoices conflicts={conflicts} onChange={setConflicts} />}
       {isUpdate && plan && plan.changes.length > 1 && (
         <Output text={plan.changes.slice(1).join('\n')} />
