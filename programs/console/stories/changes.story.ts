@@ -68,7 +68,10 @@ test('an update asks about a conflicting edit, and is undone', async ({ page }) 
   await expect(dialog).toContainText('Apply the configuration on node1 and node2.');
   await review(page, 'change-update');
   await confirm(page, 'Apply to old');
-  await expect(page.getByText('Succeeded on node1')).toBeVisible({ timeout: TRANSITION });
+  await page.getByRole('button', { name: /^Jobs/ }).click();
+  const job = dialog.getByRole('listitem').first();
+  await expect(job).toContainText(/update.*Succeeded/i, { timeout: TRANSITION });
+  await page.keyboard.press('Escape');
   expect(await firstLine()).toBe('#!/bin/sh');
 
   const undo = await choose(module, 'Undo the last update');
