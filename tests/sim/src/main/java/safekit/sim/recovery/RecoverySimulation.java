@@ -26,7 +26,7 @@ public final class RecoverySimulation {
     private int primary;
     private long now;
     private long trafficAt;
-    private long downAt;
+    private long upSince = Long.MAX_VALUE;
 
     private enum Fault {
         NONE,
@@ -193,8 +193,8 @@ public final class RecoverySimulation {
         }
         if (service.failure.affectsClients()) {
             node.recovery = node.recovery.serving(service.running, now);
-            downAt = service.running ? downAt : now;
-            if (now - downAt > MINUTE) {
+            upSince = service.running ? Math.min(upSince, now) : Long.MAX_VALUE;
+            if (now - upSince >= MINUTE) {
                 failovers.clear();
             }
         }
