@@ -48,7 +48,7 @@ record MonitoringQuestions(InitAnswers answers) {
                     new Question(
                             URL, "URL of a page to check", "", List.of(), Use.ADVANCED, List.of()));
         }
-        if (canAddDrill()) {
+        if (canAddDrill() && !template.learned().hasQuadlet()) {
             String text =
                     "Test-start the application on the secondary every night, without an outage?";
             questions.add(
@@ -71,7 +71,6 @@ record MonitoringQuestions(InitAnswers answers) {
         ModuleConfig config = ModuleReader.read("", xml, Map.of()).value();
         return config != null
                 && config.drill() == null
-                && !answers.template().learned().hasQuadlet()
                 && IsolatedDrillRefusals.ofModule(config).isEmpty();
     }
 
@@ -132,7 +131,7 @@ record MonitoringQuestions(InitAnswers answers) {
         if (!canAddDrill()) {
             throw new CommandFailed(
                     Code.INVALID_ARGUMENT,
-                    "this application cannot be tested in isolation, or its template has its own <drill>: omit --drill");
+                    "this template cannot be tested in isolation, or has its own <drill>: omit --drill");
         }
         return true;
     }
