@@ -16,7 +16,7 @@ public final class AppArmorDenials {
     private AppArmorDenials() {}
 
     /**
-     * One risk for each profile, unless it has been reloaded since.
+     * One risk for each profile, unless it has changed since.
      *
      * @param log the kernel's audit records, oldest first
      */
@@ -25,7 +25,8 @@ public final class AppArmorDenials {
         for (String line : log.lines().filter(each -> each.contains("apparmor=")).toList()) {
             String name = field(line, "name");
             String profile = field(line, "profile");
-            if (field(line, "operation").startsWith("profile_")) {
+            if (field(line, "operation").startsWith("profile_")
+                    && !field(line, "info").startsWith("same as current")) {
                 latest.remove(name);
             } else if (field(line, "apparmor").equals("DENIED")
                     && directories.stream().anyMatch(each -> name.startsWith(each + "/"))) {

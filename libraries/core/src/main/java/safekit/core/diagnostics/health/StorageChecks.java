@@ -125,7 +125,11 @@ final class StorageChecks {
                 dedicated
                         ? volume.totalBytes()
                         : volume.freeBytes() + bytes(node, volume.directory());
-        if (needed <= room || node.isReadyIn(ModuleState.SECOND) || !node.has(Fact.Topic.OWNERS)) {
+        boolean roomIsKnown =
+                dedicated
+                        || node.all(Fact.Contents.class).stream()
+                                .anyMatch(each -> each.directory().equals(volume.directory()));
+        if (needed <= room || node.isReadyIn(ModuleState.SECOND) || !roomIsKnown) {
             return;
         }
         log.warn(

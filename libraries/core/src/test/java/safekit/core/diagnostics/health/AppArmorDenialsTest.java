@@ -30,10 +30,13 @@ class AppArmorDenialsTest {
     }
 
     @Test
-    void a_reload_of_the_profile_clears_them() {
+    void only_a_change_of_the_profile_clears_them() {
         String reload =
                 "AVC apparmor=\"STATUS\" operation=\"profile_replace\" profile=\"unconfined\" name=\"mariadbd\" pid=90\n";
         assertThat(reported(denial("\"/srv/db/\"") + reload)).isEmpty();
+        String unchanged =
+                reload.replace("pid=", "info=\"same as current profile, skipping\" pid=");
+        assertThat(reported(denial("\"/srv/db/\"") + unchanged)).hasSize(1);
         assertThat(reported(reload + denial("\"/srv/db/\""))).hasSize(1);
     }
 }
