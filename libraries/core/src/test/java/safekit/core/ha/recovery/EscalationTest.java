@@ -57,7 +57,7 @@ class EscalationTest {
     }
 
     @Test
-    void an_application_that_never_worked_here_returns_for_good() {
+    void an_application_that_never_worked_here_is_returned() {
         var page = new Failure("http.site", Remedy.FAILOVER_ONLY);
         assertThat(fails(page, Standby.UNSTABLE)).isEqualTo(Action.FAIL_OVER);
         assertThat(recovery.standby(now)).isEqualTo(Standby.UNABLE);
