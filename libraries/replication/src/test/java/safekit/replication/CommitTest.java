@@ -88,6 +88,15 @@ class CommitTest {
     }
 
     @Test
+    void a_directory_with_its_own_mode_waits_for_each_change() throws Exception {
+        Future<?> upload = call(() -> Files.createFile(pair.primary.other.resolve("upload")));
+        waits(upload);
+        returns(append(BLOCK));
+        stall.countDown();
+        returns(upload);
+    }
+
+    @Test
     void changes_return_at_once_and_a_drain_waits_for_them() throws Exception {
         Path directory = pair.primary.directory.resolve("directory");
         returns(append(BLOCK));

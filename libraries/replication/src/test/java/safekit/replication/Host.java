@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
@@ -153,10 +154,12 @@ final class Host implements AutoCloseable {
                         reporter());
     }
 
+    /** The directory {@link #other} has its own commit mode. */
     private Tuning tuning() {
         return new Tuning(
                 onReceipt,
                 commit,
+                Map.of(1, CommitWindow.WRITE),
                 new ResyncSettings(copyBytesPerSecond, SECONDS.toNanos(120), 6, 1 << 20, 0));
     }
 

@@ -45,7 +45,8 @@ class NotReplicatedTest {
                                     inverted ? text.substring(1) : text, inverted, Source.NOWHERE));
         }
         return Exclusions.of(
-                new ReplicatedDirectory("/data", false, 0, false, List.of(), all, Source.NOWHERE));
+                new ReplicatedDirectory(
+                        "/data", false, 0, false, null, List.of(), all, Source.NOWHERE));
     }
 
     private static Pair pair(String... texts) throws IOException {

@@ -129,7 +129,7 @@ public record Layout(
             return new Replication(
                     lan == null ? "" : lanName(lan, cluster),
                     config.replication().async().word(),
-                    config.replication().commit().word(),
+                    config.replication().weakestCommit().word(),
                     config.directories().stream().map(each -> each.directory()).toList());
         }
     }

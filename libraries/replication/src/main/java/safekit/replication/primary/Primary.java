@@ -262,7 +262,7 @@ public final class Primary {
             sender.moves.changeBegins(changed, tree);
         }
         switch (change.kind) {
-            case WRITE -> write(pending, change);
+            case WRITE -> write(pending, changed.directory(), change);
             case SYNC -> sync(pending, change);
             default -> {}
         }
@@ -278,10 +278,10 @@ public final class Primary {
         return only && !ChangeTranslator.exchanges(changed.change()) ? changed.replaced() : null;
     }
 
-    private void write(ChangeLocks.PendingChange pending, Change change) {
+    private void write(ChangeLocks.PendingChange pending, int directory, Change change) {
         FileId file = pending.file;
         log.fine().written(file.number(), file.generation(), change.offset, change.length);
-        pending.sequence = sender.begin(change.length);
+        pending.sequence = sender.begin(directory, change.length);
         if (!sender.isReplicating()) {
             sender.unsentBytes += change.length;
             return;
@@ -429,7 +429,7 @@ public final class Primary {
         if (!canBeConfirmed(pending)) {
             return;
         }
-        pending.sequence = sender.begin(0);
+        pending.sequence = sender.begin(changed.directory(), 0);
         if (operation == null) {
             return;
         }

@@ -293,8 +293,8 @@ public final class Sender {
      * Gives a change of the application its number. If changes are sent, the caller then calls
      * {@link #enqueueChange}.
      */
-    long begin(long bytes) {
-        return flight.outstanding().begin(clock.getAsLong(), bytes, settings.commit());
+    long begin(int directory, long bytes) {
+        return flight.outstanding().begin(clock.getAsLong(), bytes, settings.commit(directory));
     }
 
     /** Gives an fsync that is sent to the secondary its number. */
@@ -363,7 +363,7 @@ public final class Sender {
         if (to == null) {
             return;
         }
-        if (paired && (awaited || !settings.commit().answersEarly())) {
+        if (paired && (awaited || !settings.answersEarly())) {
             to.flush();
         } else {
             to.flushLater();
@@ -394,7 +394,7 @@ public final class Sender {
         long sequence = flight.outstanding().begin(clock.getAsLong());
         window.sent(Flow.RESYNC, sequence, operation.remaining(), now());
         queue(sequence, operation);
-        if (resyncing() || (paired && settings.commit().answersEarly())) {
+        if (resyncing() || (paired && settings.answersEarly())) {
             flush(false);
         } else {
             flushSoon();

@@ -50,8 +50,13 @@ public record ReplicationSettings(
     }
 
     /** How far the application may run ahead of the secondary now. */
-    public CommitWindow commit() {
-        return tuning.commit();
+    public CommitWindow commit(int directory) {
+        return tuning.commit(directory);
+    }
+
+    /** Whether changes in any directory may be answered before the secondary has them. */
+    public boolean answersEarly() {
+        return tuning.answersEarly();
     }
 
     /** How a resync that begins now copies. */

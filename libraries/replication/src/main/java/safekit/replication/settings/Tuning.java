@@ -1,5 +1,6 @@
 package safekit.replication.settings;
 
+import java.util.Map;
 import safekit.core.replication.CommitWindow;
 
 /** The settings of the replication that may change while the module runs. Thread-safe. */
@@ -7,6 +8,11 @@ public final class Tuning {
     private volatile boolean acknowledgeOnReceipt;
     private volatile CommitWindow commit;
     private volatile ResyncSettings copy;
+
+    /** The windows of the directories that have their own, by position. They never change. */
+    private final Map<Integer, CommitWindow> ownWindows;
+
+    private final boolean hasEarlyDirectory;
 
     /**
      * Takes the values of the configuration.
@@ -17,6 +23,16 @@ public final class Tuning {
      * @param copy how the next resync copies
      */
     public Tuning(boolean acknowledgeOnReceipt, CommitWindow commit, ResyncSettings copy) {
+        this(acknowledgeOnReceipt, commit, Map.of(), copy);
+    }
+
+    public Tuning(
+            boolean acknowledgeOnReceipt,
+            CommitWindow commit,
+            Map<Integer, CommitWindow> ownWindows,
+            ResyncSettings copy) {
+        this.ownWindows = Map.copyOf(ownWindows);
+        hasEarlyDirectory = ownWindows.values().stream().anyMatch(CommitWindow::answersEarly);
         this.commit = commit;
         this.acknowledgeOnReceipt = acknowledgeOnReceipt;
         this.copy = copy;
@@ -34,8 +50,12 @@ public final class Tuning {
         return acknowledgeOnReceipt;
     }
 
-    CommitWindow commit() {
-        return commit;
+    CommitWindow commit(int directory) {
+        return ownWindows.getOrDefault(directory, commit);
+    }
+
+    boolean answersEarly() {
+        return hasEarlyDirectory || commit.answersEarly();
     }
 
     /** How the next resync copies. */

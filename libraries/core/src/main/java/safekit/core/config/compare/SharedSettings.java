@@ -72,7 +72,7 @@ public final class SharedSettings {
                 settings.put(FENCING, fencing(heart.fencing()));
             }
         }
-        if (config.replication().commit() == Rfs.Commit.SYNC) {
+        if (config.replication().weakestCommit() == Rfs.Commit.SYNC) {
             settings.put(COMMIT, Rfs.Commit.SYNC.word());
         }
         Farm farm = config.farm();

@@ -2,6 +2,7 @@ package safekit.node.module.replication;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.replication.CommitWindow;
@@ -44,15 +45,27 @@ final class RfsSettings {
 
     /** The settings that a running module can take over. */
     static Tuning tuning(Rfs rfs) {
+        var ownWindows = new HashMap<Integer, CommitWindow>();
+        for (int at = 0; at < rfs.directories().size(); at++) {
+            Rfs.Commit own = rfs.directories().get(at).commit();
+            if (own != null) {
+                ownWindows.put(at, window(own));
+            }
+        }
         return new Tuning(
                 rfs.async() == Rfs.Acknowledgement.SECOND,
-                rfs.commit() == Rfs.Commit.SYNC ? CommitWindow.SYNC : CommitWindow.WRITE,
+                window(rfs.commit()),
+                ownWindows,
                 new ResyncSettings(
                         1024L * rfs.resync().bandwidthKilobytes(),
                         rfs.resync().timeout().toNanos(),
                         rfs.resync().threads(),
                         rfs.sizes().resyncBytes(),
                         rfs.resync().commitBlocks()));
+    }
+
+    private static CommitWindow window(Rfs.Commit commit) {
+        return commit == Rfs.Commit.SYNC ? CommitWindow.SYNC : CommitWindow.WRITE;
     }
 
     /** All settings, with addresses, keys and timeouts. */

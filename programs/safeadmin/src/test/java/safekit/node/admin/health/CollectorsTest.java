@@ -42,6 +42,7 @@ class CollectorsTest {
                                         false,
                                         0,
                                         false,
+                                        null,
                                         List.of(),
                                         List.of(local),
                                         Source.NOWHERE)))

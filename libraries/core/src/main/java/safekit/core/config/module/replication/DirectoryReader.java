@@ -14,10 +14,12 @@ final class DirectoryReader {
                         .parse("dir", text -> absolute(reader, "dir", text))
                         .parse("mode", "read_only"::equals)
                         .parse("image", Image::bytes)
+                        .parse("commit", Rfs.Commit::of)
                         .child("tocheck", each -> relative(each, each.required("path")))
                         .child("notreplicated", DirectoryReader::exclusion)
                         .read();
         reader.expect("mode", read.readOnly(), "read_only, or no such attribute");
+        reader.expect("commit", read.commit() != null, "write or sync");
         reader.expect("image", read.hasImage(), Image.SIZES);
         if (read.hasImage() && !(read.mustExist().isEmpty() && read.exclusions().isEmpty())) {
             reader.errorAt(

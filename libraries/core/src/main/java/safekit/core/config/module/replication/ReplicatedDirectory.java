@@ -2,6 +2,7 @@ package safekit.core.config.module.replication;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import safekit.core.config.xml.Child;
 import safekit.core.config.xml.CustomXml;
 import safekit.core.config.xml.Setting;
@@ -15,12 +16,14 @@ import safekit.core.config.xml.XmlBuilder;
  *
  * @param imageBytes the initial size of its {@link Image}; 0 if it has none
  * @param dirsync whether each change of a name in the image is synced before it returns
+ * @param commit null for the mode of {@code <rfs>}
  */
 public record ReplicatedDirectory(
         @Setting(name = "dir", required = true) String directory,
         @Setting(name = "mode") boolean readOnly,
         @Setting(name = "image") long imageBytes,
         @Setting(name = "dirsync", byDefault = "off", omitDefault = true) boolean dirsync,
+        @Setting(name = "commit") Rfs.@Nullable Commit commit,
         @Child(name = "tocheck", attribute = "path") List<String> mustExist,
         @Child(name = "notreplicated") List<Exclusion> exclusions,
         Source source)

@@ -4,7 +4,9 @@ import static safekit.core.config.DurationUnit.MILLISECOND;
 import static safekit.core.config.DurationUnit.MINUTE;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Word;
 import safekit.core.config.module.network.LanReference;
@@ -47,6 +49,15 @@ public record Rfs(
         Timeouts timeouts,
         Resync resync,
         Source source) {
+
+    /** {@link Commit#SYNC} if any directory has that mode. */
+    public Commit weakestCommit() {
+        return directories.stream()
+                .map(each -> Objects.requireNonNullElse(each.commit(), commit))
+                .max(Comparator.naturalOrder())
+                .orElse(commit);
+    }
+
     /**
      * When the secondary acknowledges a change: when it has received it, or when it has written it.
      */
