@@ -29,7 +29,7 @@ final class ApplicationHealth implements AutoCloseable {
 
     private static final long PROBE_AGAIN_MILLIS = 1_000;
     private static final long LASTING_MILLIS = 60_000;
-    private static final int MAX_DOUBLINGS = 5;
+    private static final Duration PEER_RESYNC = Duration.ofSeconds(30);
     private static final Duration HUNG_STOP = Duration.ofSeconds(10);
 
     private final ModuleParts parts;
@@ -45,6 +45,7 @@ final class ApplicationHealth implements AutoCloseable {
     private boolean unresponsive;
 
     private boolean stopping;
+    private boolean onTrial;
     private long probedAt;
     private int cutOffStarts;
 
@@ -61,7 +62,8 @@ final class ApplicationHealth implements AutoCloseable {
      * @param recovering whether a process or a start script has failed
      * @param writesWait whether replication may be holding up the application
      */
-    void turned(boolean recovering, boolean writesWait, long now) {
+    void turned(boolean recovering, boolean writesWait, boolean trial, long now) {
+        onTrial = trial;
         boolean wasStopping = stopping;
         stopping = parts.windows().running().equals("stop_" + parts.application());
         if (writesWait || stopping != wasStopping) {
@@ -75,11 +77,12 @@ final class ApplicationHealth implements AutoCloseable {
             shortenStop();
         } else {
             unresponsive =
-                    diagnoses.containsValue(Diagnosis.HUNG)
+                    hasFailedTrial()
+                            || diagnoses.containsValue(Diagnosis.HUNG)
                             || diagnoses.keySet().stream()
                                     .anyMatch(each -> symptoms.get(each) == Symptom.TIMEOUT);
         }
-        if (stopping || recovering || !diagnoses.isEmpty()) {
+        if (stopping || recovering || (onTrial && isStarting()) || !diagnoses.isEmpty()) {
             activity.start(servers());
         } else {
             activity.close();
@@ -150,15 +153,25 @@ final class ApplicationHealth implements AutoCloseable {
         return servers().isEmpty() ? down.compareTo(startTimeout()) < 0 : activity.isCrowded();
     }
 
-    /**
-     * It doubles with each start that is cut off, so that even one whose progress is invisible can
-     * finish.
-     */
     private Duration startTimeout() {
-        return parts.config()
-                .service()
-                .startTimeout()
-                .multipliedBy(1L << Math.min(cutOffStarts, MAX_DOUBLINGS));
+        return Diagnosis.startTimeout(
+                parts.config().service().startTimeout(), onTrial, cutOffStarts);
+    }
+
+    boolean isStarting() {
+        return parts.windows().running().equals("start_" + parts.application());
+    }
+
+    /**
+     * Whether a start on trial hangs. That ends if the peer does not become able to take over soon.
+     */
+    boolean hasFailedTrial() {
+        Duration overdue = activity.idle().minus(startTimeout());
+        return onTrial
+                && !stopping
+                && !servers().isEmpty()
+                && !overdue.isNegative()
+                && overdue.compareTo(PEER_RESYNC) < 0;
     }
 
     /** The checkers that have been down for at least this time. */
@@ -215,7 +228,10 @@ final class ApplicationHealth implements AutoCloseable {
 
     /** The checkers that are down now will be waiting for a start. */
     void restarted() {
-        if (diagnoses.containsValue(Diagnosis.HUNG) || diagnoses.containsValue(Diagnosis.FAILED)) {
+        if (hasFailedTrial()) {
+            cutOffStarts++;
+        } else if (diagnoses.containsValue(Diagnosis.HUNG)
+                || diagnoses.containsValue(Diagnosis.FAILED)) {
             cutOffStarts = wasUp.containsAll(diagnoses.keySet()) ? 0 : cutOffStarts + 1;
         }
         wasUp.removeAll(diagnoses.keySet());

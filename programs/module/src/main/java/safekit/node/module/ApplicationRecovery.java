@@ -156,9 +156,18 @@ final class ApplicationRecovery {
         observe(module.shown(), now);
         parts.health()
                 .turned(
-                        recovery.incidents().values().stream().anyMatch(Incident::isDown),
+                        !failedScript.isEmpty()
+                                || recovery.incidents().values().stream()
+                                        .anyMatch(Incident::isDown),
                         module.delaysWrites(),
+                        recovery.isOnTrial(module.announcedStandby()),
                         now);
+        if (parts.health().isStarting()
+                && parts.health().hasFailedTrial()
+                && failedScript.isEmpty()
+                && parts.maintenance().acts()) {
+            abortStart();
+        }
         for (Request request : List.copyOf(requests.values())) {
             String subject = request.subject();
             // What a start script has refused to start must not be started behind its back.
@@ -179,6 +188,20 @@ final class ApplicationRecovery {
         if (parts.config().mode() == Mode.MIRROR) {
             parts.board().set(Standby.RESOURCE, recovery.standby(now).word(), "heart");
         }
+    }
+
+    private void abortStart() {
+        failedScript = parts.windows().running();
+        parts.journal()
+                .write(
+                        Message.PRINT_EVENT
+                                .line(failedScript + " hangs, and is killed")
+                                .from("heart"));
+        take(
+                failedScript,
+                new ModuleCommand(Command.restart, false, "called by " + failedScript, true, ""),
+                null);
+        parts.scripts().kill();
     }
 
     private void observe(DisplayState shown, long now) {
@@ -272,6 +295,9 @@ final class ApplicationRecovery {
         MonitoredProcess process = request.process();
         if (!wasActive || (process != null && parts.config().isHelper(process))) {
             return Failure.Remedy.RESTART_ONLY;
+        }
+        if (parts.health().hasFailedTrial()) {
+            return Failure.Remedy.FAILOVER_ONLY;
         }
         boolean moves = request.command().command() == Command.stopstart;
         Failure.Remedy usual = moves ? Failure.Remedy.FAILOVER_FIRST : Failure.Remedy.RESTART_FIRST;

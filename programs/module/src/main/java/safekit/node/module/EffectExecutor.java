@@ -52,6 +52,11 @@ abstract class EffectExecutor implements RuleEvaluator.Wanted {
         return Standby.UNABLE;
     }
 
+    /** What the peer says of itself, even while it is still waiting for its resync. */
+    Standby announcedStandby() {
+        return Standby.UNABLE;
+    }
+
     /** Whether the application's writes may be waiting for the peer or the disk. */
     boolean delaysWrites() {
         return false;

@@ -139,7 +139,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
 
     /** Null if the module replicates nothing. */
     @Nullable CommitState commitState() {
-        return rfs == null ? null : figures.commitState(rfs.commit());
+        return rfs == null ? null : figures.commitState(rfs.weakestCommit());
     }
 
     ProtectionState protectionState() {
@@ -400,6 +400,11 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         return state.phase() == Phase.PRIMARY && state.standbyIsReady() && !state.missesHeartbeats()
                 ? peer.standby()
                 : Standby.UNABLE;
+    }
+
+    @Override
+    Standby announcedStandby() {
+        return peer.standby();
     }
 
     @Override

@@ -13,6 +13,8 @@ public enum Diagnosis {
 
     private static final Duration MAX_IDLE = Duration.ofSeconds(25);
     private static final Duration MAX_SUSPENDED = Duration.ofSeconds(10);
+    private static final Duration TRIAL_START_TIMEOUT = Duration.ofSeconds(60);
+    private static final int MAX_DOUBLINGS = 5;
 
     /**
      * @param restarted whether the application has started since the check last succeeded
@@ -56,5 +58,19 @@ public enum Diagnosis {
                 yield starting ? STARTING : FAILED;
             }
         };
+    }
+
+    /**
+     * How long a start may go without progress. It doubles with each start that is cut off, so that
+     * even one whose progress is invisible can finish.
+     *
+     * @param onTrial see {@link Recovery#isOnTrial}
+     */
+    public static Duration startTimeout(Duration configured, boolean onTrial, int cutOffStarts) {
+        Duration first =
+                onTrial && configured.compareTo(TRIAL_START_TIMEOUT) > 0
+                        ? TRIAL_START_TIMEOUT
+                        : configured;
+        return first.multipliedBy(1L << Math.min(cutOffStarts, MAX_DOUBLINGS));
     }
 }

@@ -12,9 +12,7 @@ public record Failure(String subject, Remedy remedy) {
         RESTART_ONLY,
         RESTART_FIRST,
         FAILOVER_FIRST,
-        /**
-         * The application answers with an error. A restart would only interrupt what still works.
-         */
+        /** A restart would only interrupt what still works, or repeat a start that hangs. */
         FAILOVER_ONLY
     }
 

@@ -104,6 +104,14 @@ public record Recovery(Map<String, Incident> incidents, Handover handover, Uptim
                 };
     }
 
+    /**
+     * Whether the peer has handed over an application that has not worked here yet. A single server
+     * might be back by now, so a start that hangs is not worth a long wait.
+     */
+    public boolean isOnTrial(Standby peer) {
+        return peer == Standby.UNSTABLE && !uptime.hasWorked();
+    }
+
     /** Notes whether the application as a whole serves clients now. */
     public Recovery serving(boolean serving, long now) {
         return new Recovery(incidents, handover, uptime.next(serving, now));

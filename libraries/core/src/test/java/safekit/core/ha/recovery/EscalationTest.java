@@ -134,4 +134,16 @@ class EscalationTest {
                         crowded);
         assertThat(Diagnosis.of(seen, Duration.ofMinutes(5))).isEqualTo(expected);
     }
+
+    @Test
+    void a_start_that_hangs_after_a_failover_is_cut_short() {
+        Duration configured = Duration.ofMinutes(5);
+        assertThat(recovery.isOnTrial(Standby.READY)).isFalse();
+        assertThat(recovery.isOnTrial(Standby.UNSTABLE)).isTrue();
+        assertThat(Diagnosis.startTimeout(configured, true, 0)).hasMinutes(1);
+        assertThat(Diagnosis.startTimeout(configured, true, 3)).hasMinutes(8);
+        assertThat(Diagnosis.startTimeout(configured, false, 0)).hasMinutes(5);
+        worksFor(MINUTE);
+        assertThat(recovery.isOnTrial(Standby.UNSTABLE)).isFalse();
+    }
 }
