@@ -65,7 +65,7 @@ container_init() {
     local options=(container.safe --ip 10.1.0.111 --set ENGINE=podman --set IMAGE=localhost/numbers:1)
     configure_podman
     build_container_image podman
-    refuses 'node2 does not have the image .* podman pull localhost/numbers:1' "${options[@]}"
+    refuses 'node2 does not have the image .* podman save localhost/numbers:1' "${options[@]}"
     copy_container_image podman
     refuses 'remove --restart' "${options[@]}" --set RUN_OPTIONS=--restart=always
     refuses 'stores in /data would be lost' "${options[@]}" --set MOUNT=/date
