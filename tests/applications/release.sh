@@ -27,7 +27,7 @@ is_listed() { # host, path
     /etc/systemd/system/*.conf) ;;
     /etc/systemd/system/* | /etc/rc?.d/*)
         unit=$(grep -h "^$1$path " "$work"/etc.{before,after} | sed -n '1{s,.*/,,;s/\.service.*//;p}')
-        grep -qE "(Start|Disable) $unit(\.service)?,|: $unit(\.service)? does not start" <<<"$plan"
+        grep -qE "(Start|Disable) $unit(\.service)?,|: $unit(\.service)? does not start|Let $unit(\.service)? start" <<<"$plan"
         return
         ;;
     /etc/passwd* | /etc/group* | /etc/*shadow* | /etc/sub[ug]id*) path=/etc/passwd ;;

@@ -41,6 +41,11 @@ public record ReleasePlan(
             out.line("The module %s was released %s.".formatted(module, where));
         } else {
             out.line("Plan: release %s %s".formatted(module, where));
+            out.line(
+                    target == null
+                            ? "Afterwards, each node has its own application again, without SafeKit."
+                            : "Afterwards, the application runs only on %s, without replication or failover."
+                                    .formatted(target));
             if (switchover) {
                 out.line("  - Switch over to " + target);
             }

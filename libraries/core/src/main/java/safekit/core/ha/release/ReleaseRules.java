@@ -140,7 +140,7 @@ public record ReleaseRules(
         for (ReleaseNode other : nodes) {
             if (!paired && !other.equals(node) && mayLackWrites(node, other)) {
                 String risk = "%s may have changes that %s lacks".formatted(other.name(), target);
-                if (!force) {
+                if (!force && !other.hasNeverStarted()) {
                     return new Refused(
                             risk, resync + ", or add --force to go on without those changes");
                 }

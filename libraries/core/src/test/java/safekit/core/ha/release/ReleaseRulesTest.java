@@ -138,8 +138,14 @@ class ReleaseRulesTest {
     }
 
     @Test
-    void a_mirror_that_has_never_started_blocks_no_node() {
-        needsForce(mirror(node("a", "STOP", NEW), node("b", "STOP", NEW)), "b", "may have changes");
+    void a_mirror_that_has_never_started_needs_no_force() {
+        assertThat(mirror(node("a", "STOP", NEW), node("b", "STOP", NEW)).choose("b", false))
+                .isEqualTo(
+                        new Accepted(
+                                "b",
+                                Part.RETIRE,
+                                false,
+                                List.of("a may have changes that b lacks. They stay in its copy")));
         assertThat(mirror(node("a", "STOP", NEW), node("b", "STOP", NEW)).choose(null, false))
                 .isEqualTo(new Accepted(null, Part.RESTORE, false, List.of()));
     }
