@@ -1,6 +1,7 @@
 package safekit.cli;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Operation;
@@ -12,6 +13,18 @@ import safekit.core.config.Spelling;
 /** Finds the operations of the catalog that can be typed as commands. */
 final class Commands {
     private static final int MAX_NAME_WORDS = 3;
+
+    /** The commands for words of the manual and of other products. */
+    private static final Map<String, String> SYNONYMS =
+            Map.of(
+                    "switchover",
+                    "swap",
+                    "move",
+                    "swap",
+                    "release",
+                    "module release",
+                    "services",
+                    "service list");
 
     private Commands() {}
 
@@ -81,7 +94,10 @@ final class Commands {
                     "'%s' needs a word more: %s".formatted(typed, quoted(names(family(typed)))));
         }
         List<String> names = names(forPeople());
-        List<String> longer = names.stream().filter(name -> name.startsWith(typed)).toList();
+        List<String> longer =
+                names.stream()
+                        .filter(name -> name.startsWith(typed) || name.equals(SYNONYMS.get(typed)))
+                        .toList();
         String hint =
                 longer.isEmpty()
                         ? Spelling.hint(typed, names)

@@ -60,12 +60,23 @@ final class Help {
         return help.text.toString();
     }
 
-    private void overview() {
+    /** For {@code safekit} without arguments. */
+    static String brief() {
+        var help = new Help();
+        help.everyday();
+        return help.text + "\nFor all commands: safekit help\n";
+    }
+
+    private void everyday() {
         text.append("usage: safekit [-H nodes] COMMAND [options]\n");
-        List<Operation<?>> commands = Commands.forPeople();
         list(
                 "Everyday commands",
-                commands.stream().filter(each -> each.is(Trait.EVERYDAY)).toList());
+                Commands.forPeople().stream().filter(each -> each.is(Trait.EVERYDAY)).toList());
+    }
+
+    private void overview() {
+        everyday();
+        List<Operation<?>> commands = Commands.forPeople();
         for (Group group : Group.values()) {
             list(group.title(), commands.stream().filter(each -> each.group() == group).toList());
         }
@@ -92,7 +103,7 @@ final class Help {
             boolean bare = syntax.acceptsBareModule() && each.key().equals(Common.MODULE.key());
             row(
                     Syntax.written(each),
-                    Syntax.explanation(each) + (bare ? "; -m may be omitted" : ""));
+                    Syntax.explanation(each) + (bare ? "; the name alone will do" : ""));
         }
         List<Example> examples = syntax.operation().examples();
         if (!examples.isEmpty()) {

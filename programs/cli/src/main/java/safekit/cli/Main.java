@@ -89,7 +89,7 @@ public final class Main {
     private static int act(Path safe, Path var, List<String> arguments)
             throws UsageError, Client.NotRunning, IOException, InterruptedException {
         if (arguments.isEmpty()) {
-            System.err.print(Help.text(arguments));
+            System.err.print(Help.brief());
             return USAGE;
         }
         switch (arguments.getFirst()) {

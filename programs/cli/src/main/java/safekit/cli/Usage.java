@@ -181,11 +181,14 @@ final class Usage {
             if (index < 0) {
                 throw wrong("'" + word + "' is not expected here");
             }
-            Parameter<?> taker = open.remove(index);
-            values.put(taker.key(), checked(taker, word));
+            Parameter<?> taker = open.get(index);
+            if (taker.type() != Parameter.Type.LIST) {
+                open.remove(index);
+            }
+            values.merge(taker.key(), checked(taker, word), (first, next) -> first + "\n" + next);
         }
         for (Parameter<?> missing : open) {
-            if (missing.isRequired()) {
+            if (missing.isRequired() && !values.containsKey(missing.key())) {
                 throw wrong("it needs " + missing.label());
             }
         }

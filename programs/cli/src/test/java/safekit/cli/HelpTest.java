@@ -39,8 +39,8 @@ class HelpTest {
                         "Options:\n  id ", "Examples:\n  safekit job show ", "role: Control");
         assertThat(help("job show --help")).isEqualTo(help("help job show"));
         assertThat(help("-H * -E -h")).startsWith("usage: safekit -H nodes -E AM");
-        assertThat(help("help start")).contains("-m may be omitted");
-        assertThat(help("help printe")).doesNotContain("-m may be omitted");
+        assertThat(help("help start")).contains("the name alone will do");
+        assertThat(help("help printe")).doesNotContain("the name alone will do");
     }
 
     @Test

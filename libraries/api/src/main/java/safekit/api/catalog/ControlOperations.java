@@ -134,7 +134,7 @@ public final class ControlOperations {
             SUBJECT.action("swap", Role.CONTROL)
                     .summary("switch over: exchange the roles of primary and secondary")
                     .description(
-                            "Run it on either node of a mirror while they are PRIM Ready and SECOND Ready. The command returns when the module has accepted it.")
+                            "Run it on either node of a mirror while they are PRIM Ready and SECOND Ready. The command returns when the module has accepted it; on a terminal, it shows the outcome first.")
                     .withModuleAndAuthor(NOSYNC)
                     .is(Trait.EVERYDAY)
                     .example("safekit swap -m db", "move the application to the other node")

@@ -137,7 +137,12 @@ public final class ProblemBoard implements AutoCloseable {
             return source.find();
         } catch (IOException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "checking " + subject + " failed", e);
-            return List.of(ProblemCode.CHECK_FAILED.here().about(subject).with("error", e));
+            // The message of a subclass is often only a path.
+            String error =
+                    e.getClass() == IOException.class
+                            ? String.valueOf(e.getMessage())
+                            : e.toString();
+            return List.of(ProblemCode.CHECK_FAILED.here().about(subject).with("error", error));
         }
     }
 

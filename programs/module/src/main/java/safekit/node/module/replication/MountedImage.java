@@ -41,6 +41,10 @@ record MountedImage(PinnedMount pin, ImageGuard guard) {
 
     private long counter(String name) throws IOException {
         String counters = pin.mount().source().replace("/dev/", "/sys/fs/ext4/");
+        if (Files.notExists(Path.of(counters))) {
+            throw new IOException(
+                    counters + " is missing. In a container, mount the host's /sys/fs/ext4 there");
+        }
         return Long.parseLong(ProcFile.line(Path.of(counters, name)));
     }
 

@@ -113,8 +113,9 @@ public record StartHandlers(DaemonContext context) {
     }
 
     private void restart(Command command, Call call) throws IOException, CommandFailed {
-        new Transition(context, call).expect(DisplayState::isReady);
+        var transition = new Transition(context, call);
         new ModuleCommands(context).send(ModuleCommands.order(command, false, call), call);
+        transition.showOrExpect(DisplayState::isReady);
     }
 
     private void swap(Call call) throws IOException, CommandFailed {
@@ -122,8 +123,9 @@ public record StartHandlers(DaemonContext context) {
         boolean nosync = call.has(ControlOperations.NOSYNC);
         String module = context.configured(call).name();
         boolean wasPrimary = context.states().of(module).state().serves();
-        new Transition(context, call).expect(now -> isSwitchedOver(now, wasPrimary, nosync));
+        var transition = new Transition(context, call);
         new ModuleCommands(context).send(nosync ? order.withoutSync() : order, call);
+        transition.showOrExpect(now -> isSwitchedOver(now, wasPrimary, nosync));
     }
 
     private static boolean isSwitchedOver(DisplayState now, boolean wasPrimary, boolean nosync) {

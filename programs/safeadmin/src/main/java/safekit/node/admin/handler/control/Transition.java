@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Predicate;
 import safekit.api.CommandFailed;
+import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
@@ -51,6 +52,27 @@ final class Transition {
     /** The job succeeds when the module has such a state. */
     void expect(Predicate<DisplayState> goal) {
         command.followUp(call -> follow(goal, call));
+    }
+
+    /**
+     * A person at a terminal sees the outcome. The exit code stays that of the accepted command, on
+     * which scripts rely.
+     */
+    void showOrExpect(Predicate<DisplayState> goal) throws IOException {
+        if (!command.has(Common.TERMINAL) || command.isAutomatic()) {
+            expect(goal);
+            return;
+        }
+        try {
+            follow(goal, command);
+            command.step("To check the application: safekit status -m " + module);
+        } catch (CommandFailed failed) {
+            command.warn("Error: " + failed.sentence());
+            command.followUp(
+                    _ -> {
+                        throw failed;
+                    });
+        }
     }
 
     /** The job succeeds when this process has exited, even if another one has followed it. */
