@@ -85,7 +85,7 @@ switch_over() { # module
 start_writer() { # scenario
     local number=$((EPOCHSECONDS % 100000 * 10000))
     touch "$work/$1.acknowledged"
-    while sleep 1 && [ -d "$work" ]; do
+    while sleep "${write_interval:-1}" && [ -d "$work" ]; do
         if "$1_write" $((++number)); then echo $number >>"$work/$1.acknowledged"; fi
     done >"$work/$1.client" 2>&1 &
     helpers+=($!)

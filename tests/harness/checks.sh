@@ -17,7 +17,7 @@ await() { # optional timeout in seconds, command that succeeds in the end
     end=$((SECONDS + seconds))
     until "$@" >"$work/await.log" 2>&1; do
         [ $SECONDS -le $end ] || fail "not within $seconds s: $*"$'\n'"$(tail -n 20 "$work/await.log")"
-        sleep 0.5
+        sleep "${poll_interval:-0.5}"
     done
 }
 # Line breaks in the output count as blanks, and the exit code is ignored.

@@ -28,6 +28,7 @@ public final class Catalog {
         add(InitOperations.SUBJECT);
         add(ModuleOperations.SUBJECT);
         add(ChangeOperations.SUBJECT);
+        add(ServiceOperations.SUBJECT);
         add(ReleaseOperations.SUBJECT);
         add(ArbiterOperations.SUBJECT);
         add(FencingOperations.SUBJECT);

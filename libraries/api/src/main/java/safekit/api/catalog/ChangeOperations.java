@@ -35,6 +35,10 @@ public final class ChangeOperations {
                     .asWord("DIRECTORY")
                     .required()
                     .described("an absolute path that exists on at least one node");
+    public static final Parameter<List<String>> MORE_DIRECTORIES =
+            Parameter.list("more")
+                    .asWord("MORE...")
+                    .described("further directories, which need no further restart");
     public static final Parameter<List<String>> MACROS =
             Parameter.list("set")
                     .asOption("--set", "NAME=VALUE...")
@@ -103,13 +107,33 @@ public final class ChangeOperations {
                     .add();
 
     public static final Operation<ChangePlan> ADD_DIRECTORY =
-            change("module add-directory", DIRECTORY, SOURCE)
+            change("module add-directory", DIRECTORY, MORE_DIRECTORIES, SOURCE)
                     .summary("add a replicated directory to a mirror")
                     .description(
                             "It edits userconfig.xml, then proceeds like module apply. The files are copied from the node that has them, which becomes primary.")
                     .example(
                             "safekit module add-directory /srv/fast -m db",
                             "replicate a tablespace")
+                    .add();
+
+    public static final Operation<ChangePlan> ADD_SERVICE =
+            change("module add-service", ServiceOperations.SERVICE, ModuleOperations.FORCE)
+                    .summary("add a running service to a mirror, with its directories and checks")
+                    .description(
+                            "Run it on the primary. It looks at the service as init does, then proceeds like module apply.")
+                    .example(
+                            "safekit module add-service redis-server -m wiki",
+                            "let the cache fail over with the wiki")
+                    .add();
+
+    public static final Operation<ChangePlan> REMOVE_SERVICE =
+            change("module remove-service", ServiceOperations.SERVICE, ModuleOperations.FORCE)
+                    .summary("remove a service and its checks from a module")
+                    .description(
+                            "The service is stopped, and its directories stay replicated. The command proceeds like module apply.")
+                    .example(
+                            "safekit module remove-service redis-server -m wiki",
+                            "run the wiki without its cache")
                     .add();
 
     public static final Operation<ModuleData.Directory> INSPECT_DIRECTORY =

@@ -10,6 +10,7 @@ import safekit.api.Parameter;
 import safekit.api.Role;
 import safekit.api.drill.DrillReply;
 import safekit.api.drill.DrillReport;
+import safekit.api.drill.DrillSample;
 
 /** The operations of failover drills. */
 public final class DrillOperations {
@@ -98,6 +99,12 @@ public final class DrillOperations {
     /** Gives the other node the record of isolated drills. The value is that record as JSON. */
     public static final Operation<Done> RECORD =
             SUBJECT.unauditedPeerAction("drill record").with(Common.MODULE, VALUE).add();
+
+    public static final Operation<DrillSample> SAMPLE =
+            SUBJECT.peerQuery("drill sample", Role.ADMIN, DrillSample.class)
+                    .summary("list the open files and the pages of a module's application")
+                    .with(Common.MODULE)
+                    .add();
 
     private DrillOperations() {}
 }

@@ -77,6 +77,11 @@ public final class InitOperations {
             Parameter.text("drill")
                     .asOption("--drill", "answer")
                     .described("yes: run an isolated drill every night at 03:30; by default no");
+    public static final Parameter<String> PREPARE =
+            Parameter.text("prepare")
+                    .asOption("--prepare", "answer")
+                    .described(
+                            "yes: use the templates of the services, copy missing files and accounts, and run jobs only on the primary; by default yes, unless --directory is given");
     public static final Parameter<Boolean> START =
             Parameter.flag("start")
                     .asOption("--start")
@@ -149,6 +154,7 @@ public final class InitOperations {
         PORTS,
         URL,
         DRILL,
+        PREPARE,
         SETTINGS,
         PASSWORD,
         IMAGE,
@@ -191,6 +197,7 @@ public final class InitOperations {
                     .with(
                             FILE,
                             TEMPLATE,
+                            PEER,
                             DIRECTORIES,
                             SERVICES,
                             SETTINGS,

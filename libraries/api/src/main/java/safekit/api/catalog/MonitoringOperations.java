@@ -22,6 +22,7 @@ import safekit.api.monitoring.Layout;
 import safekit.api.monitoring.LogExcerpt;
 import safekit.api.monitoring.LogMessage;
 import safekit.api.monitoring.NodeStatus;
+import safekit.api.monitoring.NodeUsage;
 import safekit.api.monitoring.ResourceValue;
 import safekit.api.monitoring.StateExplanation;
 import safekit.api.monitoring.StateReport;
@@ -228,12 +229,23 @@ public final class MonitoringOperations {
                     .example("safekit log -m db -s 50", "show the last 50 messages")
                     .add();
 
+    public static final Operation<NodeUsage> USAGE =
+            SUBJECT.query("usage", Role.MONITOR, NodeUsage.class)
+                    .summary("show the load, memory and disk space of this node")
+                    .example("safekit usage", "see whether this node is short of anything")
+                    .add();
+
+    public static final Parameter<String> ONLY_SERVICE =
+            Parameter.text("service")
+                    .asOption("--service", "name")
+                    .described("only the logs of this service");
+
     public static final Operation<ApplicationLogs> LOG_APPLICATION =
             SUBJECT.query("log application", Role.ADMIN, ApplicationLogs.class)
                     .summary("show the log of a module's application")
                     .description(
                             "Shows the end of the journal of its services and of its log files on this node. They can contain the application's data, so only administrators may read them.")
-                    .with(MODULE, LINES)
+                    .with(MODULE, LINES, ONLY_SERVICE)
                     .example(
                             "safekit log application -m db",
                             "see why the application does not start")

@@ -58,7 +58,11 @@ public final class SuggestedCommands {
             String word = words.remove();
             Parameter<?> parameter =
                     operation.parameters().stream()
-                            .filter(each -> !values.containsKey(each.key()) && accepts(each, word))
+                            .filter(
+                                    each ->
+                                            (each.type() == Parameter.Type.LIST
+                                                            || !values.containsKey(each.key()))
+                                                    && accepts(each, word))
                             .findFirst()
                             .orElse(null);
             if (parameter == null || parameter.type() == Parameter.Type.PATH) {
@@ -71,7 +75,7 @@ public final class SuggestedCommands {
             if (value == null || isPlaceholder(parameter, value)) {
                 return false;
             }
-            values.put(parameter.key(), value);
+            values.merge(parameter.key(), value, (first, next) -> first + "\n" + next);
         }
         return operation.parameters().stream()
                 .allMatch(each -> !each.isRequired() || values.containsKey(each.key()));

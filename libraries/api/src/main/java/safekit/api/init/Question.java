@@ -1,6 +1,8 @@
 package safekit.api.init;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.init.DataSummary;
 import safekit.core.config.init.TemplateParameter;
 
 /**
@@ -10,6 +12,7 @@ import safekit.core.config.init.TemplateParameter;
  * @param defaultAnswer empty if there is none
  * @param choices the allowed answers; empty if there is no such list
  * @param reasons sentences that explain the default answer
+ * @param items what an answer that is a list can be chosen from
  */
 public record Question(
         String key,
@@ -17,10 +20,31 @@ public record Question(
         String defaultAnswer,
         List<String> choices,
         TemplateParameter.Use use,
-        List<String> reasons) {
+        List<String> reasons,
+        List<Item> items) {
+    /**
+     * A service or a directory.
+     *
+     * @param size only for a directory
+     */
+    public record Item(String value, String reason, @Nullable DataSummary size) {}
+
+    public static Question of(
+            String key,
+            String text,
+            String defaultAnswer,
+            List<String> choices,
+            TemplateParameter.Use use,
+            List<String> reasons) {
+        return new Question(key, text, defaultAnswer, choices, use, reasons, List.of());
+    }
+
+    public Question withItems(List<Item> offered) {
+        return new Question(key, text, defaultAnswer, choices, use, reasons, offered);
+    }
+
     public static Question required(String key, String text, String defaultAnswer) {
-        return new Question(
-                key, text, defaultAnswer, List.of(), TemplateParameter.Use.REQUIRED, List.of());
+        return of(key, text, defaultAnswer, List.of(), TemplateParameter.Use.REQUIRED, List.of());
     }
 
     /** How the answer to the question with this key is given on the command line. */

@@ -36,6 +36,8 @@ import safekit.core.protocol.bytes.Mismatch;
  * @param matters problems and notices, the most serious first
  * @param drills of this node's modules; null if none has passed one
  * @param standbyStarts the same for isolated drills
+ * @param virtualIps of this node's modules; null if none has any
+ * @param services of the module that was asked for, on a node that runs it; null if unknown
  */
 public record ClusterStatus(
         String level,
@@ -45,7 +47,9 @@ public record ClusterStatus(
         List<Module> modules,
         List<Finding> matters,
         @Nullable List<PassedDrill> drills,
-        @Nullable List<StandbyStart> standbyStarts)
+        @Nullable List<StandbyStart> standbyStarts,
+        @Nullable Map<String, List<String>> virtualIps,
+        @Nullable ServiceList services)
         implements Result {
 
     /**
@@ -216,6 +220,8 @@ public record ClusterStatus(
                         .map(each -> finding(each, report, commands, language, nowSeconds))
                         .toList(),
                 null,
+                null,
+                null,
                 null);
     }
 
@@ -228,7 +234,24 @@ public record ClusterStatus(
                 modules,
                 matters,
                 passed.isEmpty() ? null : passed,
-                starts.isEmpty() ? null : starts);
+                starts.isEmpty() ? null : starts,
+                virtualIps,
+                services);
+    }
+
+    public ClusterStatus withApplications(
+            Map<String, List<String>> addresses, @Nullable ServiceList list) {
+        return new ClusterStatus(
+                level,
+                exit,
+                node,
+                nodes,
+                modules,
+                matters,
+                drills,
+                standbyStarts,
+                addresses.isEmpty() ? null : addresses,
+                list);
     }
 
     private static Module module(Verdict.Line line, List<Member> members) {
@@ -336,6 +359,13 @@ public record ClusterStatus(
                             protection == null ? null : protection.toSummary()));
         }
         var remarks = new ArrayList<String>();
+        if (virtualIps != null) {
+            virtualIps.forEach(
+                    (module, addresses) ->
+                            remarks.add(
+                                    "%s: virtual IP address %s."
+                                            .formatted(module, String.join(", ", addresses))));
+        }
         if (drills != null) {
             drills.forEach(each -> remarks.add(each.sentence()));
         }
@@ -348,7 +378,10 @@ public record ClusterStatus(
                         lines,
                         matters.stream().map(Finding::toPayload).toList(),
                         out.isVerbose())
-                .lines((severity, text) -> out.paint(highlight(severity), text), remarks)
+                .lines(
+                        (severity, text) -> out.paint(highlight(severity), text),
+                        remarks,
+                        services == null ? List.of() : services.table())
                 .forEach(out::line);
     }
 

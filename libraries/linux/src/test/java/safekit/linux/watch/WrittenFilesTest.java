@@ -79,6 +79,10 @@ class WrittenFilesTest {
                 written.add(events.resolve(Objects.requireNonNull(event.written())).orElseThrow());
             }
             assertThat(written).containsExactly(draft, saved);
+            events.reportReads(true);
+            assertThat(read).hasContent("data");
+            assertThat(events.resolve(Objects.requireNonNull(events.read().getFirst().read())))
+                    .contains(read);
         } finally {
             run("umount", "--lazy", directory.toString());
         }

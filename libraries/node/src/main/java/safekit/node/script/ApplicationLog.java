@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.api.monitoring.ApplicationLogs.Log;
+import safekit.core.config.module.application.User;
 import safekit.core.diagnostics.message.ErrorLines;
 import safekit.core.diagnostics.support.Redactor;
 import safekit.linux.process.Program;
@@ -110,6 +111,16 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment) {
         return failed;
     }
 
+    /** The logs of one of the module's services. */
+    public ApplicationLog of(String service) {
+        if (services().size() < 2) {
+            return this;
+        }
+        var own = new HashMap<>(environment);
+        own.putAll(Map.of(User.SERVICES, service, User.REPLACES, "", "APPLICATION_LOG", ""));
+        return new ApplicationLog(home, own);
+    }
+
     /** The last lines of each log. */
     public List<Log> tail(int lines) {
         return read(new Mark(Instant.EPOCH, Map.of()), lines);
@@ -189,7 +200,11 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment) {
         var failures = new ArrayList<Log>();
         var patterns = new ArrayList<>(List.of(OWN_LOGS));
         patterns.addAll(List.of(environment.getOrDefault("APPLICATION_LOG", "").split(",", -1)));
-        services.forEach(each -> patterns.addAll(usualLogs(each)));
+        for (String each : services) {
+            patterns.addAll(usualLogs(each));
+            patterns.addAll(
+                    List.of(environment.getOrDefault(User.logVariable(each), "").split(",", -1)));
+        }
         for (String pattern : patterns) {
             try {
                 if (!pattern.isBlank()) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.application.ScriptReader;
 import safekit.core.config.module.application.User;
@@ -32,6 +33,7 @@ import safekit.node.errd.Systemctl;
  * <p>Only the thread that runs the scripts may use an instance.
  */
 public final class ScriptServices {
+    private static final String RECORD = "started_services.";
     private static final String SELECTION = "-Services";
     private static final Duration STOP_CHECK_INTERVAL = Duration.ofSeconds(1);
 
@@ -74,11 +76,12 @@ public final class ScriptServices {
         List<String> names = realNames(listed(environment));
         for (Family family : Family.values()) {
             if (call.name().equals("prestart")) {
-                record(family, List.of()); // It may be left from before a reboot.
+                record(family, List.of(), false); // It may be left from before a reboot.
             } else if (call.name().equals(family.start())) {
                 record(
                         family,
-                        call.extra().contains(SELECTION) ? withStarted(family, names) : names);
+                        call.extra().contains(SELECTION) ? withStarted(family, names) : names,
+                        !units(environment).isEmpty());
             } else if (call.name().equals(family.stop())) {
                 names = withStarted(family, names);
                 beginWatch(units(with(environment, names)));
@@ -95,9 +98,19 @@ public final class ScriptServices {
         }
         for (Family family : Family.values()) {
             if (call.name().equals(family.stop()) && call.forced() && call.extra().isEmpty()) {
-                record(family, List.of());
+                record(family, List.of(), false);
             }
         }
+    }
+
+    /**
+     * When a script last began to start the application, in milliseconds since 1970; 0 if unknown.
+     */
+    public static long startedAt(Path userVar) {
+        return Stream.of(Family.prim, Family.both)
+                .mapToLong(each -> userVar.resolve(RECORD + each).toFile().lastModified())
+                .max()
+                .orElse(0);
     }
 
     /** The units that the scripts may start. */
@@ -180,10 +193,10 @@ public final class ScriptServices {
     }
 
     /** The file is not synced: after a power failure none of the services runs any more. */
-    private void record(Family family, List<String> names) {
+    private void record(Family family, List<String> names, boolean hasUnits) {
         started.put(family, names);
         try {
-            if (!names.isEmpty()) {
+            if (hasUnits || !names.isEmpty()) {
                 SpaceReserve.writeOptional(file(family), () -> Files.write(file(family), names));
             } else if (Files.exists(file(family))) {
                 Files.delete(file(family));
@@ -194,6 +207,6 @@ public final class ScriptServices {
     }
 
     private Path file(Family family) {
-        return directory.resolve("started_services." + family);
+        return directory.resolve(RECORD + family);
     }
 }

@@ -28,6 +28,7 @@ import safekit.node.admin.backup.BackupHandlers;
 import safekit.node.admin.configure.Configurator;
 import safekit.node.admin.configure.InstallLock;
 import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.coverage.ComparisonMonitor;
 import safekit.node.admin.coverage.CoverageMonitor;
 import safekit.node.admin.delivery.DeliveryReceiver;
 import safekit.node.admin.delivery.MissedConfigurations;
@@ -294,7 +295,9 @@ final class Daemon implements ModuleSight, AutoCloseable {
         var bypasses = new BypassMonitor(context, probe);
         problems.addSource("for writes that bypass replication", bypasses);
         problems.addSource("for shared storage", new UnfencedStorage(modules)::problems);
-        problems.addSource(CoverageMonitor.SUBJECT, new CoverageMonitor(context));
+        var comparisons = new ComparisonMonitor(context);
+        problems.addSource(CoverageMonitor.SUBJECT, new CoverageMonitor(context, comparisons));
+        comparisons.start();
         drills.start();
         snmp.start(status::lastKnown);
         web.start(problems);

@@ -9,6 +9,7 @@ import safekit.node.admin.configure.Configurator;
 import safekit.node.admin.configure.InstallLock;
 import safekit.node.admin.configure.Installer;
 import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.coverage.StandbyFiles;
 import safekit.node.admin.delivery.ArbiterChange;
 import safekit.node.admin.delivery.DeliveryReceiver;
 import safekit.node.admin.event.EventBus;
@@ -45,6 +46,7 @@ import safekit.node.admin.handler.monitoring.AcknowledgeHandlers;
 import safekit.node.admin.handler.monitoring.LayoutHandlers;
 import safekit.node.admin.handler.monitoring.LogHandlers;
 import safekit.node.admin.handler.monitoring.ProcessHandlers;
+import safekit.node.admin.handler.monitoring.ServiceHandlers;
 import safekit.node.admin.handler.monitoring.SharedStates;
 import safekit.node.admin.handler.monitoring.StateHandlers;
 import safekit.node.admin.handler.monitoring.StatusHandlers;
@@ -77,6 +79,7 @@ record HandlerSetup(DaemonContext context, Handlers handlers) {
         new LayoutHandlers(context, web.settings()::current).register(handlers);
         new StateHandlers(context, new SharedStates(context.states()::of)).register(handlers);
         new LogHandlers(context).register(handlers);
+        new ServiceHandlers(context).register(handlers);
         new WhatIfHandlers(context).register(handlers);
         new UpgradeHandlers(context).register(handlers);
         new ProcessHandlers(context.home()).register(handlers);
@@ -114,6 +117,7 @@ record HandlerSetup(DaemonContext context, Handlers handlers) {
         new QuarantineHandlers(context).register(handlers);
         new ModuleDataHandlers(context.modules()).register(handlers);
         new ImageHandlers(context).register(handlers);
+        new StandbyFiles(context).register(handlers);
         new LockStore(context.home().arbiter()).register(handlers, context.board());
     }
 

@@ -68,6 +68,8 @@ public final class Routes {
             DELETE /modules/{module}/key                  | module delkey
             PUT    /modules/{module}/arbiter              | arbiter add
             DELETE /modules/{module}/arbiter              | arbiter remove
+            GET    /modules/{module}/services             | service list
+            POST   /modules/{module}/services/restart     | service restart
             GET    /modules/{module}/backup               | backup list
             PUT    /modules/{module}/backup               | backup set
             DELETE /modules/{module}/backup               | backup off

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import safekit.core.config.init.ObservedService.Evidence;
 import safekit.core.config.init.ObservedService.UsedPath;
 import safekit.core.config.module.replication.Paths;
@@ -21,15 +20,6 @@ import safekit.core.replication.coverage.DataFiles;
  */
 public final class DirectoryProposal {
     private static final int MAX_SHARED_REPORTED = 5;
-
-    /** Trees that belong to the machine, even if a service writes there or has their name. */
-    private static final Pattern MACHINE =
-            Pattern.compile(
-                    "/(s?bin|boot|lib(32|64)?|snap|usr/(local/)?(s?bin|include|lib\\w*|share|src)"
-                            + "|var/(backups|db|mail|spool/mail)(?=/$)"
-                            + "|var/lib/(apt|dbus|dhcp|dnf|dpkg|misc|NetworkManager|rpm|sss|sudo)"
-                            + "|etc/([^/]+\\.d|alternatives|apparmor|apt|cron[^/]*|dbus-1|default|dhcp"
-                            + "|network|NetworkManager|pki|security|selinux|ssh|ssl|sysconfig|udev|xdg))/");
 
     private final List<String> foreignFiles;
     private final Predicate<String> isBinary;
@@ -51,7 +41,21 @@ public final class DirectoryProposal {
      */
     public static Proposal of(
             List<ObservedService> services, List<String> foreignFiles, Predicate<String> isBinary) {
+        return of(services, foreignFiles, isBinary, Map.of());
+    }
+
+    /**
+     * The same with directories that templates or a comparison have found, each with its reason.
+     */
+    public static Proposal of(
+            List<ObservedService> services,
+            List<String> foreignFiles,
+            Predicate<String> isBinary,
+            Map<String, Text> known) {
         var proposal = new DirectoryProposal(foreignFiles, isBinary);
+        known.forEach(
+                (path, reason) ->
+                        (isInEtc(path) ? proposal.configuration : proposal.data).put(path, reason));
         for (ObservedService service : services) {
             service.paths().stream()
                     .filter(path -> path.evidence() != Evidence.ABOVE_OPEN_FILE)
@@ -120,7 +124,7 @@ public final class DirectoryProposal {
     }
 
     private void addData(String service, String path, String directory, Text reason) {
-        if (isExclusive(directory)) {
+        if (isExclusive(directory) || data.containsKey(directory)) {
             data.putIfAbsent(directory, reason);
         } else {
             sharedData.putIfAbsent(path, phrase("init.data.shared", path, service));
@@ -154,11 +158,7 @@ public final class DirectoryProposal {
     }
 
     private boolean isExclusive(String directory) {
-        String file = directory + "/file";
-        return directory.length() > 1
-                && DataFiles.isData(file)
-                && !DataFiles.location(file, foreignFiles).equals(file)
-                && !MACHINE.matcher(directory + "/").lookingAt()
+        return DataFiles.isReplicable(directory, foreignFiles)
                 // The service chooses the name, which must not turn into other paths in an answer.
                 && directory.matches("[^\\p{Cc}%]+")
                 && TypedAnswers.directories(directory).equals(List.of(directory));
@@ -182,6 +182,7 @@ public final class DirectoryProposal {
             reasons.add(phrase("init.data.none"));
         }
         boolean complete = allRunning && !data.isEmpty() && sharedData.isEmpty();
-        return new Proposal(complete ? outermost : List.of(), reasons);
+        all.keySet().retainAll(outermost);
+        return new Proposal(complete ? outermost : List.of(), reasons, all);
     }
 }

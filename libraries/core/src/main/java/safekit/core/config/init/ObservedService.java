@@ -38,4 +38,15 @@ public record ObservedService(
     public static List<String> fileNames(String service) {
         return List.of(service, service.replaceFirst("(?<=.)-(server|daemon)$", ""));
     }
+
+    /** For a service whose template names its directories, and may check it without a port. */
+    public ObservedService describedBy(ServiceDescription template) {
+        return new ObservedService(
+                name,
+                running,
+                user,
+                dynamicUser,
+                paths.stream().filter(each -> each.evidence() != Evidence.SAME_NAME).toList(),
+                template.hasCheck() ? List.of() : listeners);
+    }
 }

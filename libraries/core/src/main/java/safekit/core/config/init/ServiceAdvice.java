@@ -6,29 +6,79 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import safekit.core.diagnostics.problem.Text;
 
 /** What an administrator should know about a service, besides its directories and ports. */
 public final class ServiceAdvice {
-    private static final Map<String, String> SERVICES_BY_TEMPLATE =
+    /** These templates have no mirror of their own in the catalog. */
+    private static final Map<String, String> ONLY_PARTS =
             Map.of(
-                    "postgresql.safe", "postgresql(-[0-9]+|@.+)?",
-                    "mariadb.safe", "mariadb",
-                    "redis.safe", "(redis|valkey)(-server)?",
-                    "mosquitto.safe", "mosquitto",
-                    "apache.safe", "apache2|httpd",
-                    "nginx.safe", "nginx",
-                    "samba.safe", "smbd?",
-                    "nfs.safe", "nfs-(kernel-)?server",
-                    "container.safe", "docker|podman",
-                    "kvm.safe", "libvirtd|virtqemud");
+                    "nginx",
+                    "nginx",
+                    "php-fpm",
+                    "php[0-9.]*-fpm",
+                    "postfix",
+                    "postfix(@-)?",
+                    "dovecot",
+                    "dovecot",
+                    "rabbitmq",
+                    "rabbitmq-server");
+
+    private static final Map<String, String> PARTS_AND_MODULES =
+            Map.of(
+                    "postgresql",
+                    "postgresql(-[0-9]+|@.+)?",
+                    "mariadb",
+                    "mariadb",
+                    "redis",
+                    "(redis|valkey)(-server)?",
+                    "mosquitto",
+                    "mosquitto",
+                    "apache",
+                    "apache2|httpd",
+                    "samba",
+                    "smbd?");
+    private static final Map<String, String> ONLY_MODULES =
+            Map.of(
+                    "nfs",
+                    "nfs-(kernel-)?server",
+                    "container",
+                    "docker|podman",
+                    "kvm",
+                    "libvirtd|virtqemud");
+
+    /** The services of the machine itself, which are not offered for a module. */
+    private static final Pattern OF_THE_MACHINE =
+            Pattern.compile(
+                    "(systemd-|user@|safe(admin|webserver|notif|kit)|dbus|ifup@).*|.*getty.*|sshd?|crond?|atd|r?syslog(-ng)?|chronyd?|ntp\\w*"
+                            + "|polkit|auditd|firewalld|NetworkManager|irqbalance|qemu-guest-agent|unattended-upgrades|epmd");
 
     private ServiceAdvice() {}
 
-    /** The template of the catalog that is made for this service. */
+    /** The mirror of the catalog that is made for this service alone. */
     public static Optional<String> template(String service) {
-        return SERVICES_BY_TEMPLATE.entrySet().stream()
-                .filter(each -> service.matches(each.getValue()))
+        return find(PARTS_AND_MODULES, service)
+                .or(() -> find(ONLY_MODULES, service))
+                .map(each -> each + ".safe");
+    }
+
+    /** The template that describes this service as a part of any module. */
+    public static Optional<String> part(String service) {
+        return find(PARTS_AND_MODULES, service).or(() -> find(ONLY_PARTS, service));
+    }
+
+    public static boolean needsOwnModule(String service) {
+        return find(ONLY_MODULES, service).isPresent();
+    }
+
+    public static boolean belongsToMachine(String service) {
+        return OF_THE_MACHINE.matcher(service).matches();
+    }
+
+    private static Optional<String> find(Map<String, String> patterns, String service) {
+        return patterns.entrySet().stream()
+                .filter(each -> service.matches("(" + each.getValue() + ")(\\.service)?"))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }
@@ -36,7 +86,9 @@ public final class ServiceAdvice {
     public static List<Text> of(ObservedService service) {
         String name = service.name();
         var advice = new ArrayList<Text>();
-        template(name).ifPresent(each -> advice.add(phrase("init.template", name, each)));
+        template(name)
+                .filter(_ -> needsOwnModule(name))
+                .ifPresent(each -> advice.add(phrase("init.template", name, each)));
         if (name.matches("postfix(@.+)?|exim4?")) {
             advice.add(phrase("init.mail", name));
         }
@@ -51,5 +103,20 @@ public final class ServiceAdvice {
             advice.add(phrase("init.user.root", name));
         }
         return advice;
+    }
+
+    /** A warning if a service without a template names its data after the node. */
+    public static List<Text> ofHostName(ObservedService service, String host) {
+        Pattern word = Pattern.compile("(?<!\\p{Alnum})" + Pattern.quote(host) + "(?!\\p{Alnum})");
+        return part(service.name()).isPresent() || service.name().contains(host)
+                ? List.of()
+                : service.paths().stream()
+                        .filter(
+                                each ->
+                                        each.evidence() == ObservedService.Evidence.OPEN_FOR_WRITING
+                                                && word.matcher(each.path()).find())
+                        .limit(1)
+                        .map(each -> phrase("init.data.host", each.path(), service.name()))
+                        .toList();
     }
 }

@@ -28,7 +28,7 @@ public record TcpPort(String address, int port) {
         return valid ? new TcpPort(address, port) : null;
     }
 
-    boolean isLoopback() {
+    public boolean isLoopback() {
         return address.startsWith("127.") || address.equals("::1");
     }
 
@@ -39,12 +39,14 @@ public record TcpPort(String address, int port) {
         return (address.contains(":") ? "[" + address + "]" : address) + ":" + port;
     }
 
-    /** The element of userconfig.xml that checks this port. */
-    public String checker() {
+    /**
+     * The element of userconfig.xml that checks this port. Its ident is the prefix and the number.
+     */
+    public String checker(String prefix) {
         return """
-                <tcp ident="port%1$s" when="prim" action="restart">
+                <tcp ident="%3$s%1$s" when="prim" action="restart">
                   <to addr="%2$s" port="%1$s"/>
                 </tcp>"""
-                .formatted(port, address.equals(ANY) ? "%VIRTUAL_IP%" : address);
+                .formatted(port, address.equals(ANY) ? "%VIRTUAL_IP%" : address, prefix);
     }
 }

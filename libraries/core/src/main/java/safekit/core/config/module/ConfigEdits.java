@@ -74,4 +74,15 @@ public final class ConfigEdits {
         }
         return xml;
     }
+
+    /** Removes the TCP, HTTP or custom checker with this ident. */
+    public static String withoutChecker(String xml, String ident) {
+        return Pattern.compile(
+                        NOT_MARKUP
+                                + "|[ \\t]*<(tcp|http|custom)\\s[^>]*?ident\\s*=\\s*[\"']"
+                                + Pattern.quote(ident)
+                                + "[\"'][^>]*?(/>|>.*?</\\1\\s*>)[ \\t]*\\r?\\n?")
+                .matcher(xml)
+                .replaceAll(found -> found.group(1) == null ? "$0" : "");
+    }
 }

@@ -114,7 +114,9 @@ public enum ProblemCode {
     DISK_FAILS(WARNING, Trait.CAUSE),
     VOLUME_MISSING(WARNING, Trait.CAUSE),
     WAITING_FOR_VOLUME(CRITICAL, Trait.EFFECT),
-    DATA_NOT_REPLICATED(WARNING),
+    DATA_NOT_REPLICATED(WARNING, Trait.STAYS_BEHIND),
+    STANDBY_DIFFERS(WARNING, Trait.STAYS_BEHIND),
+    STANDBY_LACKS_PACKAGES(WARNING),
     COPIES_DIFFER(WARNING),
     BYPASS_BY_MOUNT(WARNING),
     BYPASS_BY_PROCESS(WARNING),
@@ -210,6 +212,8 @@ public enum ProblemCode {
 
     /** How a kind of problem relates to others, and to what an administrator has done. */
     public enum Trait {
+        /** Its item is a path that a failover would leave behind. */
+        STAYS_BEHIND,
         /** A failure that explains the {@link #EFFECT}s of its module on its node. */
         CAUSE,
         /** A module state that can result from a {@link #CAUSE}. */

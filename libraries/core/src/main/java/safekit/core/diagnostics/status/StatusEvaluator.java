@@ -233,7 +233,7 @@ public final class StatusEvaluator {
         return problems.stream()
                 .filter(
                         each ->
-                                each.code() == ProblemCode.DATA_NOT_REPLICATED
+                                each.code().is(ProblemCode.Trait.STAYS_BEHIND)
                                         && each.module().equals(module))
                 .map(each -> each.subject().item())
                 .distinct()

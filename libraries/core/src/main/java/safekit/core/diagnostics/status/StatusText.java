@@ -6,6 +6,7 @@ import java.util.function.BiFunction;
 import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Severity;
+import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.Verdict.Line;
 
 /** Lays out the output of {@code safekit status}. It fits 80 columns when names are short. */
@@ -18,17 +19,24 @@ public record StatusText(
      * @param paint highlights words according to how good or bad their news is
      */
     public List<String> lines(BiFunction<Severity, String, String> paint) {
-        return lines(paint, List.of());
+        return lines(paint, List.of(), List.of());
     }
 
-    /** The same with further sentences below the table. */
-    public List<String> lines(BiFunction<Severity, String, String> paint, List<String> remarks) {
+    /** The same with further sentences below the table, and a table of services. */
+    public List<String> lines(
+            BiFunction<Severity, String, String> paint,
+            List<String> remarks,
+            List<String> services) {
         List<String> text = modules.isEmpty() ? new ArrayList<>() : table(paint);
         List<String> notes = notes();
         remarks.forEach(remark -> wrap("", remark, notes));
         if (!notes.isEmpty()) {
             text.add("");
             text.addAll(notes);
+        }
+        if (!services.isEmpty()) {
+            text.add("");
+            text.addAll(services);
         }
         var notices = new ArrayList<String>();
         for (List<ProblemPayload> group : ProblemPayload.grouped(problems)) {
@@ -72,9 +80,17 @@ public record StatusText(
     }
 
     private static String headline(ProblemPayload problem) {
-        String words =
-                problem.what().contains(problem.module()) ? problem.what() : problem.headline();
+        String words = namesModule(problem) ? problem.what() : problem.headline();
         return words + (words.endsWith("?") ? "" : ".");
+    }
+
+    /** A module's name can also be an ordinary word of the sentence, such as "files". */
+    private static boolean namesModule(ProblemPayload problem) {
+        String sentence = Text.phrase(problem.code() + ".what").english();
+        return problem.what().contains(problem.module())
+                && (problem.module().isEmpty()
+                        || sentence.contains("{module}")
+                        || !sentence.contains(problem.module()));
     }
 
     private static boolean isNotice(ProblemPayload problem) {

@@ -10,7 +10,8 @@ import safekit.core.ha.drill.Drill.Outcome;
 /**
  * What an isolated drill has found besides its outcome.
  *
- * @param probes {@link #SCRIPT}, if the module has it, and the user's {@link #COMMAND}
+ * @param probes {@link #SCRIPT} or else those of the services, the pages, and the user's {@link
+ *     #COMMAND}
  * @param untested the checkers and probes that could not run in the sandbox
  * @param output of the scripts, the application and the probes; only for the role Admin
  * @param usedMib the disk space that the sandbox has taken
@@ -19,6 +20,12 @@ public record SandboxFindings(
         List<String> probes, List<String> untested, List<String> output, long usedMib) {
     public static final String SCRIPT = "drill_probe";
     public static final String COMMAND = "command";
+
+    /** Precedes the name of a service whose template has a probe. */
+    public static final String SERVICE = "service ";
+
+    /** Begins the resource of an HTTP checker, whose page is a probe too. */
+    public static final String PAGE = "http.";
 
     public static SandboxFindings planned(List<String> probes) {
         return new SandboxFindings(probes, List.of(), List.of(), 0);
@@ -35,10 +42,17 @@ public record SandboxFindings(
     public Text describeProbes() {
         return probes.isEmpty()
                 ? phrase("isolated.probe.none")
-                : Text.and(probes.stream().map(SandboxFindings::describe).toList());
+                : new Text.Joined(
+                        Text.of(", "), probes.stream().map(SandboxFindings::describe).toList());
     }
 
     public static Text describe(String probe) {
+        if (probe.startsWith(SERVICE)) {
+            return phrase("isolated.probe.service", probe.substring(SERVICE.length()));
+        }
+        if (probe.startsWith(PAGE)) {
+            return phrase("isolated.probe.page", probe);
+        }
         return probe.equals(COMMAND)
                 ? phrase("drill.probe.command")
                 : phrase("isolated.probe.script", probe);
@@ -49,6 +63,9 @@ public record SandboxFindings(
             return List.of(phrase("isolated.note.plan"));
         }
         var notes = new ArrayList<Text>();
+        if (outcome == Outcome.PASSED && untested.containsAll(probes)) {
+            notes.add(phrase("isolated.note.unread"));
+        }
         if (!untested.isEmpty()) {
             notes.add(phrase("drill.end.untested", String.join(", ", untested)));
         }

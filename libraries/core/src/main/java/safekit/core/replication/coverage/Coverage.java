@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import safekit.core.config.module.replication.Paths;
 import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.problem.Fix;
@@ -38,9 +39,21 @@ public record Coverage(String module, List<String> covered, Predicate<String> is
     }
 
     /** One problem for each location that has unreplicated files. */
-    public List<Problem> problems(List<WrittenFile> files) {
-        return byLocation(files).entrySet().stream()
-                .map(each -> problem(each.getKey(), each.getValue().getFirst()))
+    public List<Problem> problems(String node, List<WrittenFile> files) {
+        var examples = new LinkedHashMap<String, WrittenFile>();
+        byLocation(files).forEach((location, all) -> examples.put(location, all.getFirst()));
+        List<String> directories =
+                examples.entrySet().stream()
+                        .filter(each -> !each.getKey().equals(each.getValue().path()))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        return examples.entrySet().stream()
+                .map(
+                        each ->
+                                problem(
+                                        each.getKey(),
+                                        each.getValue(),
+                                        replicate(module, node, directories)))
                 .toList();
     }
 
@@ -53,18 +66,29 @@ public record Coverage(String module, List<String> covered, Predicate<String> is
         return locations;
     }
 
-    private Problem problem(String location, WrittenFile example) {
-        String attribute =
-                location.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
+    /** One command for all directories, because each run restarts the application. */
+    static Fix replicate(String module, String node, List<String> directories) {
+        return Fix.run(
+                        "safekit module add-directory %s -m %s --source %s"
+                                .formatted(shellWords(directories), module, node))
+                .when("when.replicate");
+    }
+
+    static Fix declareLocal(String module, String path) {
+        String attribute = path.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
+        return Fix.run("safekit -H '*' -E " + module).when("when.declaredLocal", attribute);
+    }
+
+    static String shellWords(List<String> paths) {
+        return paths.stream().map(CommandText::shellWord).collect(Collectors.joining(" "));
+    }
+
+    private Problem problem(String location, WrittenFile example, Fix replicate) {
         var steps = new ArrayList<Fix>();
         if (!location.equals(example.path())) {
-            steps.add(
-                    Fix.run(
-                                    "safekit module add-directory %s -m %s"
-                                            .formatted(CommandText.shellWord(location), module))
-                            .when("when.replicate"));
+            steps.add(replicate);
         }
-        steps.add(Fix.run("safekit -H '*' -E " + module).when("when.declaredLocal", attribute));
+        steps.add(declareLocal(module, location));
         return ProblemCode.DATA_NOT_REPLICATED
                 .here()
                 .in(module)

@@ -48,7 +48,27 @@ public final class DataFiles {
                             + "|var(/(lib|local|log|opt|spool|www))?|var/lib/(private|libvirt(/qemu)?)"
                             + "|var/lib/(docker|containers(/storage)?)(/volumes(/[^/]+)?)?)");
 
+    /** Trees that belong to the machine, even if a service writes there or has their name. */
+    private static final Pattern MACHINE =
+            Pattern.compile(
+                    "/(s?bin|boot|lib(32|64)?|snap|usr/(local/)?(s?bin|include|lib\\w*|share|src)"
+                            + "|var/(backups|db|mail|spool/mail)(?=/$)"
+                            + "|var/lib/(apt|dbus|dhcp|dnf|dpkg|misc|NetworkManager|rpm|sss|sudo)"
+                            + "|etc/([^/]+\\.d|alternatives|apparmor|apt|cron[^/]*|dbus-1|default|dhcp"
+                            + "|network|NetworkManager|pki|security|selinux|ssh|ssl|sysconfig|udev|xdg))/");
+
     private DataFiles() {}
+
+    /**
+     * Whether the directory can belong to one application, and contains none of the other paths.
+     */
+    public static boolean isReplicable(String directory, List<String> others) {
+        String file = directory + "/file";
+        return directory.length() > 1
+                && isData(file)
+                && !location(file, others).equals(file)
+                && !MACHINE.matcher(directory + "/").lookingAt();
+    }
 
     public static boolean isData(String file) {
         return isData(file, _ -> false);

@@ -194,7 +194,7 @@ class SchemaTest {
         xml = FilledTemplate.withInterface(xml, "eth0");
         xml = FilledTemplate.withVariable(xml, "NOTE", "<\"a\">");
         xml = FilledTemplate.onLans(xml, List.of("default", "private"));
-        xml = ConfigEdits.withChecker(xml, new TcpPort("*", 80).checker());
+        xml = ConfigEdits.withChecker(xml, new TcpPort("*", 80).checker("port"));
         xml = ConfigEdits.withAddress(xml, "10.0.0.7", "10.0.0.8");
         return ArbiterText.with(xml, "s3://bucket/prefix", Duration.ofSeconds(2));
     }

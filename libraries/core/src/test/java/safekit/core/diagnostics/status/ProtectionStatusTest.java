@@ -111,7 +111,7 @@ class ProtectionStatusTest {
         Member waiting = member("node2", WAITS + ARBITER + "answers=up;lock=remote");
         assertThat(advice(report(off("node1"), waiting, NODE3)))
                 .containsExactly(
-                        "no reachable node is primary: node2 is waiting: node1 holds the arbiter's lock",
+                        "no reachable node is primary, because node2 is waiting: node1 holds the arbiter's lock",
                         "node2$ safekit state -v -m db");
     }
 
@@ -120,7 +120,7 @@ class ProtectionStatusTest {
         Member waiting = member("node2", WAITS + DOWN);
         assertThat(advice(report(off("node1"), waiting, off("node3"))))
                 .containsExactly(
-                        "no reachable node is primary: node2 is waiting for the arbiter node3",
+                        "no reachable node is primary, because node2 is waiting for the arbiter node3",
                         "node3$ safekit status",
                         "node2$ safekit stop -m db",
                         "node2$ safekit primforce -m db");
@@ -136,7 +136,7 @@ class ProtectionStatusTest {
         Member waiting = member("node2", "WAIT NotReady;copy=SAME;rule=fencing;protection=fencing");
         assertThat(advice(report(off("node1"), waiting)))
                 .startsWith(
-                        "no reachable node is primary: node2 is waiting until it has fenced node1")
+                        "no reachable node is primary, because node2 is waiting until it has fenced node1")
                 .endsWith("node2$ safekit stop -m db", "node2$ safekit prim -m db");
     }
 

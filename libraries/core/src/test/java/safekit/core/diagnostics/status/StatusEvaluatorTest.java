@@ -130,7 +130,7 @@ class StatusEvaluatorTest {
         Verdict report = mirror(waits(Copy.NEW), waits(Copy.NEW));
         assertThat(report.exitCode()).isEqualTo(4);
         assertThat(only(report).what())
-                .isEqualTo("no node is primary: the first primary has not been chosen");
+                .isEqualTo("no node is primary, because the first primary has not been chosen");
         assertThat(only(report).remedies())
                 .extracting(Fix::command)
                 .containsExactly(
@@ -142,7 +142,8 @@ class StatusEvaluatorTest {
     void both_wait_after_a_split_brain() {
         Verdict report = mirror(waits(Copy.GOOD), waits(Copy.GOOD));
         assertThat(only(report).what())
-                .isEqualTo("no node is primary: node1 and node2 were stopped during a split brain");
+                .isEqualTo(
+                        "no node is primary, because node1 and node2 were stopped during a split brain");
         assertThat(commands(report)).containsExactly("node1: log", ": stop", ": prim");
     }
 
@@ -169,7 +170,7 @@ class StatusEvaluatorTest {
                         "    on node2:  safekit status",
                         "  [NODE_UNREACHABLE, warning; manual: problems.md]",
                         "As a result:",
-                        "db: no reachable node is primary: node1 is waiting for node2.",
+                        "db: no reachable node is primary, because node1 is waiting for node2.",
                         "  node2 may have newer data, so bring it back first.",
                         "  Only if the data of node2 is permanently lost:",
                         "    here:  safekit stop -m db",

@@ -30,7 +30,7 @@ class CoverageTest {
         "/etc/shop.conf, /etc/shop.conf"
     })
     void data_is_reported_with_its_location(String file, String location) {
-        assertThat(coverage.problems(List.of(written(file))))
+        assertThat(coverage.problems("node1", List.of(written(file))))
                 .map(problem -> problem.reportedBy("node1").what())
                 .singleElement()
                 .asString()
@@ -54,7 +54,7 @@ class CoverageTest {
                 "/var/lib/containers/storage/libpod/bolt_state.db"
             })
     void other_files_are_not(String file) {
-        assertThat(coverage.problems(List.of(written(file)))).isEmpty();
+        assertThat(coverage.problems("node1", List.of(written(file)))).isEmpty();
     }
 
     @Test
@@ -69,7 +69,7 @@ class CoverageTest {
                         .toList();
         List<WrittenFile> examples = coverage.examples(files);
         assertThat(examples).hasSize(9);
-        assertThat(coverage.problems(examples)).hasSize(2);
+        assertThat(coverage.problems("node1", examples)).hasSize(2);
     }
 
     @ParameterizedTest

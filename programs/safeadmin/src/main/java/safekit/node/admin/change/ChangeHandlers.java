@@ -5,13 +5,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -42,10 +45,7 @@ import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.home.ModuleHome;
 
-/**
- * Handles {@code module apply}, {@code module update}, {@code module set-vip}, {@code module
- * set-macro} and {@code module add-directory}. Thread-safe.
- */
+/** Handles the {@link ChangeOperations}. Thread-safe. */
 public final class ChangeHandlers {
     private final DaemonContext context;
     private final TemplateOrigins origins;
@@ -63,12 +63,25 @@ public final class ChangeHandlers {
         handlers.add(ChangeOperations.SET_VIP, this::setVip);
         handlers.add(ChangeOperations.SET_MACRO, this::setMacro);
         handlers.add(ChangeOperations.ADD_DIRECTORY, this::addDirectory);
+        handlers.add(
+                ChangeOperations.ADD_SERVICE,
+                call -> {
+                    Optional<Change> change = new ServiceChanges(context, call).add();
+                    return change.isPresent()
+                            ? run(change.get(), call)
+                            : ChangePlan.unchanged(call.module());
+                });
+        handlers.add(
+                ChangeOperations.REMOVE_SERVICE,
+                call -> run(new ServiceChanges(context, call).remove(), call));
         for (var each :
                 List.of(
                         ChangeOperations.APPLY,
                         ChangeOperations.SET_VIP,
                         ChangeOperations.UPDATE,
                         ChangeOperations.SET_MACRO,
+                        ChangeOperations.ADD_SERVICE,
+                        ChangeOperations.REMOVE_SERVICE,
                         ChangeOperations.ADD_DIRECTORY)) {
             handlers.guardForwarding(each, ChangeHandlers::requireOneNode);
         }
@@ -262,26 +275,40 @@ public final class ChangeHandlers {
     }
 
     private ChangePlan addDirectory(Call call) throws IOException, CommandFailed {
-        Path directory = directory(call);
+        var added = new LinkedHashSet<>(List.of(directory(call)));
+        for (String each :
+                Objects.requireNonNullElse(
+                        call.find(ChangeOperations.MORE_DIRECTORIES), List.<String>of())) {
+            added.add(directory(each));
+        }
         ModuleConfig active = active(call);
         if (active.mode() != Mode.MIRROR) {
             throw invalid(call.module() + " is not a mirror, so it replicates no directories");
         }
-        Predicate<ModuleConfig> isDone = config -> FreedDirectories.of(config).contains(directory);
-        if (isDone.test(active)) {
+        added.removeAll(FreedDirectories.of(active));
+        if (added.isEmpty()) {
             return ChangePlan.unchanged(call.module());
         }
         return run(
                 new Change(
-                        directory + " becomes a replicated directory.",
-                        xml -> ConfigEdits.withReplicated(xml, directory.toString()),
-                        isDone,
+                        added.stream()
+                                .map(each -> each + " becomes a replicated directory.")
+                                .collect(Collectors.joining("\n")),
+                        xml ->
+                                added.stream()
+                                        .map(Path::toString)
+                                        .reduce(xml, ConfigEdits::withReplicated),
+                        config -> FreedDirectories.of(config).containsAll(added),
                         false),
                 call);
     }
 
     private static Path directory(Call call) throws CommandFailed {
-        Path path = Path.of(call.get(ChangeOperations.DIRECTORY));
+        return directory(call.get(ChangeOperations.DIRECTORY));
+    }
+
+    private static Path directory(String typed) throws CommandFailed {
+        Path path = Path.of(typed);
         if (!path.isAbsolute()) {
             throw invalid("'%s' is not an absolute path".formatted(path));
         }
@@ -313,6 +340,9 @@ public final class ChangeHandlers {
         }
         try {
             ChangePlan plan = review.plan(change);
+            if (change != null) {
+                change.preparation().run(call);
+            }
             new ChangeRun(context, plan, change, call.reportingTo(new NodeControl.Unattended(call)))
                     .run();
             return plan.applied();

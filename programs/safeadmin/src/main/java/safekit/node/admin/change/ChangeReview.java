@@ -88,7 +88,9 @@ record ChangeReview(DaemonContext context, Call call) {
                         nodes(),
                         List.of(Effect.NEEDS_STOP),
                         added,
-                        call.find(ChangeOperations.SOURCE));
+                        change != null && change.source() != null
+                                ? change.source()
+                                : call.find(ChangeOperations.SOURCE));
         // The nodes can validate the configuration only once its directories exist.
         if (!call.has(Common.DRY_RUN)) {
             for (String path : paths) {

@@ -22,6 +22,7 @@ import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.linux.process.ControlGroup;
 import safekit.node.admin.context.DaemonContext;
+import safekit.node.cluster.Cluster;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.Systemctl;
 import safekit.node.problem.ProblemBoard;
@@ -38,6 +39,7 @@ public final class CoverageMonitor implements ProblemBoard.Source {
             Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs");
 
     private final DaemonContext context;
+    private final ComparisonMonitor comparisons;
 
     /** The applications of the modules that are primary here. {@link ClosedFiles} reads it too. */
     private final Map<String, Application> running = new ConcurrentHashMap<>();
@@ -58,7 +60,8 @@ public final class CoverageMonitor implements ProblemBoard.Source {
         }
     }
 
-    public CoverageMonitor(DaemonContext context) {
+    public CoverageMonitor(DaemonContext context, ComparisonMonitor comparisons) {
+        this.comparisons = comparisons;
         this.context = context;
     }
 
@@ -103,21 +106,21 @@ public final class CoverageMonitor implements ProblemBoard.Source {
         closedFiles.watch(running.isEmpty() ? List.of() : disks(mounts));
         // After a failure, the next call tries again.
         lastMounts = problems.isEmpty() ? mounts : null;
-        mirrors.forEach(mirror -> problems.addAll(findings(mirror).problems(mirror.coverage())));
+        Cluster cluster = context.cluster().current();
+        String node = cluster == null ? "NODE" : cluster.ownNode();
+        mirrors.forEach(
+                mirror -> problems.addAll(findings(mirror).problems(node, mirror.coverage())));
         return problems;
     }
 
     /** A directory that another module replicates counts as covered too. */
     private List<Mirror> mirrors() throws IOException {
         var configs = new TreeMap<String, ModuleConfig>();
-        var common = new ArrayList<String>();
-        common.add(Findings.realPath(context.home().safe().toString()));
-        common.add(Findings.realPath(context.home().var().toString()));
+        List<String> common = StandbyFiles.covered(context);
         for (String module : context.modules().configured()) {
             ModuleConfig config = context.modules().readable(module);
             if (config != null && !config.directories().isEmpty()) {
                 configs.put(module, config);
-                common.addAll(replicated(config));
             }
         }
         var mirrors = new ArrayList<Mirror>();
@@ -150,12 +153,19 @@ public final class CoverageMonitor implements ProblemBoard.Source {
 
     private void scan(List<Mirror> mirrors, MountTable mounts) throws IOException {
         Map<ControlGroup, List<WrittenFile>> closed = closedFiles.take();
+        Map<String, ControlGroup> read = closedFiles.takeReads();
         Map<ControlGroup, List<Long>> members =
                 running.isEmpty() ? Map.of() : ControlGroup.members();
         for (Mirror mirror : mirrors) {
             var written = new ArrayList<WrittenFile>();
             Application application = running.get(mirror.name());
             if (application != null) {
+                comparisons.wereRead(
+                        mirror.name(),
+                        read.entrySet().stream()
+                                .filter(each -> application.includes(each.getValue()))
+                                .map(Map.Entry::getKey)
+                                .toList());
                 written.addAll(application.openFiles(members, mounts, mirror.replicated()));
                 closed.entrySet().stream()
                         .filter(each -> application.includes(each.getKey()))
@@ -181,7 +191,7 @@ public final class CoverageMonitor implements ProblemBoard.Source {
                 .toList();
     }
 
-    private static boolean isDisk(@Nullable Mount mount) {
+    static boolean isDisk(@Nullable Mount mount) {
         return mount != null && DISK_FILE_SYSTEMS.contains(mount.type());
     }
 }

@@ -68,12 +68,12 @@ final class Findings {
     }
 
     /** Forgets the files that were deleted or are covered by now, and reports the others. */
-    List<Problem> problems(Coverage coverage) {
+    List<Problem> problems(String node, Coverage coverage) {
         confirmed = existing(confirmed.stream(), coverage);
         if (!confirmed.equals(stored)) {
             store();
         }
-        return coverage.problems(confirmed);
+        return coverage.problems(node, confirmed);
     }
 
     /** A full disk must not hide the problems, so a failure is only logged, once. */

@@ -4,5 +4,8 @@
  * <p>{@link safekit.node.admin.coverage.CoverageMonitor} collects the files that an {@code
  * Application} has open and its {@code ClosedFiles}. {@code safekit.core.replication.coverage}
  * decides which of them matter, and {@code Findings} keeps those.
+ *
+ * <p>{@link safekit.node.admin.coverage.ComparisonMonitor} does the same for what it only reads: a
+ * {@code FileSurvey} finds those files, and {@code StandbyFiles} compares and copies them.
  */
 package safekit.node.admin.coverage;

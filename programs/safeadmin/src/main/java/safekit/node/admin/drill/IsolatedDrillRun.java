@@ -8,13 +8,17 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import safekit.api.CommandFailed;
+import safekit.api.Common;
 import safekit.api.catalog.DrillOperations;
 import safekit.core.ha.drill.Drill;
 import safekit.core.ha.drill.IsolatedDrillFailure;
 import safekit.core.ha.drill.IsolatedDrillRecord;
+import safekit.core.ha.drill.PrimarySample;
+import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.linux.concurrent.Poll;
 import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.sandbox.Sandbox;
 import safekit.node.admin.sandbox.SandboxFiles.Progress;
@@ -55,9 +59,10 @@ final class IsolatedDrillRun {
         var _ = store.save(progress.drill(), progress.findings());
         long usedMib = 0;
         try {
+            PrimarySample primary = askPrimary();
             var sandbox = new Sandbox(context.home().module(module()), setup.timeoutSeconds());
             try {
-                watch(sandbox);
+                watch(sandbox, primary);
                 usedMib = sandbox.usedMib();
             } catch (DrillStopped stopped) {
                 boolean outOfMemory = !sandbox.isAlive() && sandbox.ranOutOfMemory();
@@ -79,7 +84,24 @@ final class IsolatedDrillRun {
         return store.save(progress.drill(), progress.findings().withUsedMib(usedMib));
     }
 
-    private void watch(Sandbox sandbox) throws IOException, DrillStopped {
+    private PrimarySample askPrimary() throws IOException {
+        try {
+            return context.client()
+                    .ask(
+                            setup.primary(),
+                            DrillOperations.SAMPLE.arguments().with(Common.MODULE, module()),
+                            NodeClient::request,
+                            NodeClient.after(CATCH_UP_TIMEOUT))
+                    .sample();
+        } catch (CommandFailed failed) {
+            if (Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
+                return PrimarySample.NONE;
+            }
+            throw new IOException(failed.sentence(), failed);
+        }
+    }
+
+    private void watch(Sandbox sandbox, PrimarySample primary) throws IOException, DrillStopped {
         int seconds = setup.timeoutSeconds() + Sandbox.OVERHEAD_SECONDS;
         String _ =
                 ask(
@@ -92,7 +114,8 @@ final class IsolatedDrillRun {
                                 .words());
         awaitFrozen(sandbox);
         try {
-            sandbox.begin(setup, progress.findings().probes(), call.text(DrillOperations.PROBE));
+            sandbox.begin(
+                    setup, progress.findings().probes(), call.text(DrillOperations.PROBE), primary);
             while (progress.isRunning()) {
                 Poll.pause(POLL);
                 Progress next = sandbox.progress().orElse(progress);

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
@@ -23,10 +24,12 @@ import safekit.api.catalog.DrillOperations;
 import safekit.api.catalog.ReplicationOperations;
 import safekit.api.drill.DrillReply;
 import safekit.api.drill.DrillReport;
+import safekit.api.drill.DrillSample;
 import safekit.api.job.JobSummary;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.IsolatedDrillConfig;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.checker.Checker;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCodec;
@@ -42,10 +45,12 @@ import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.install.ServiceTemplate;
 import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.operation.Json;
+import safekit.node.admin.sandbox.SameApplication;
 import safekit.node.admin.sandbox.Sandbox;
 import safekit.node.admin.sandbox.SandboxFiles.Progress;
 import safekit.node.errd.ModuleServices;
@@ -74,6 +79,12 @@ final class IsolatedDrills {
         store = new IsolatedDrillStore(context);
         Handlers handlers = context.handlers();
         handlers.add(DrillOperations.SANDBOX, this::runHere);
+        handlers.add(
+                DrillOperations.SAMPLE,
+                call ->
+                        new DrillSample(
+                                SameApplication.sample(
+                                        ActiveConfig.read(context.configured(call)))));
         handlers.addAction(
                 DrillOperations.RECORD,
                 call ->
@@ -249,10 +260,7 @@ final class IsolatedDrills {
         if (ModuleServices.hasQuadlet(ActiveConfig.read(module))) {
             return refusal(DrillRefusals.because(module.name(), phrase("isolated.refused.nested")));
         }
-        var probes = new ArrayList<String>();
-        if (Scripts.find(module.userBin(), SandboxFindings.SCRIPT) != null) {
-            probes.add(SandboxFindings.SCRIPT);
-        }
+        var probes = new ArrayList<>(probesOf(module));
         if (!call.text(DrillOperations.PROBE).isBlank()) {
             probes.add(SandboxFindings.COMMAND);
         }
@@ -275,6 +283,22 @@ final class IsolatedDrills {
         } finally {
             running.set(null);
         }
+    }
+
+    private static List<String> probesOf(ModuleHome module) throws IOException {
+        ModuleConfig config = ActiveConfig.read(module);
+        Stream<String> scripts =
+                Scripts.find(module.userBin(), SandboxFindings.SCRIPT) != null
+                        ? Stream.of(SandboxFindings.SCRIPT)
+                        : ModuleServices.managed(config.user()).stream()
+                                .filter(
+                                        each ->
+                                                ServiceTemplate.of(module.home(), each)
+                                                        .filter(ServiceTemplate::hasProbe)
+                                                        .isPresent())
+                                .map(SandboxFindings.SERVICE::concat);
+        return Stream.concat(scripts, SameApplication.pages(config).stream().map(Checker::resource))
+                .toList();
     }
 
     private static DrillReply refusal(Problem problem) {

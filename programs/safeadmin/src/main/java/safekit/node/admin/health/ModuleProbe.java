@@ -46,7 +46,9 @@ public record ModuleProbe(ModuleCalls calls, ModuleConditions conditions, Module
                 Set.of(
                         ProblemCode.IMAGE_NEARLY_FULL,
                         ProblemCode.IMAGE_EXCEEDS_VOLUME,
-                        ProblemCode.DATA_NOT_REPLICATED);
+                        ProblemCode.DATA_NOT_REPLICATED,
+                        ProblemCode.STANDBY_DIFFERS,
+                        ProblemCode.STANDBY_LACKS_PACKAGES);
         return conditions.problems(settings.publisher().conditions()).stream()
                 .filter(each -> each.module().equals(module) && codes.contains(each.code()))
                 .toList();

@@ -85,9 +85,13 @@ final class ServiceFacts {
                 users.add(unit.user());
                 for (Pattern kind : List.of(PROGRAM, FILE_IN_ETC)) {
                     for (String file : unit.find("ExecStart=", kind)) {
-                        facts.add(
-                                new Fact.StartFile(
-                                        service.name(), file, Files.exists(Path.of(file))));
+                        // The first resync brings a replicated file.
+                        if (config.directories().stream()
+                                .noneMatch(each -> Path.of(file).startsWith(each.directory()))) {
+                            facts.add(
+                                    new Fact.StartFile(
+                                            service.name(), file, Files.exists(Path.of(file))));
+                        }
                     }
                 }
             }

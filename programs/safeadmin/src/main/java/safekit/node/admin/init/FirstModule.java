@@ -19,6 +19,7 @@ import safekit.api.init.Question;
 import safekit.api.monitoring.HealthReport;
 import safekit.core.config.Parsed;
 import safekit.core.config.cluster.Lan;
+import safekit.core.config.init.ServiceAdvice;
 import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TemplateValues;
 import safekit.core.config.init.TypedAnswers;
@@ -34,6 +35,7 @@ import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.delivery.ArbiterChange;
 import safekit.node.admin.delivery.ModuleDelivery;
@@ -46,7 +48,6 @@ import safekit.node.admin.operation.Call;
 import safekit.node.admin.release.ReleaseNodes;
 import safekit.node.admin.topology.Topology;
 import safekit.node.cluster.Cluster;
-import safekit.node.errd.ModuleServices;
 import safekit.node.errd.Systemctl;
 
 /**
@@ -85,9 +86,14 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
         boolean learns =
                 interactive
                         || !all.containsKey("directory")
-                        || all.containsKey(MonitoringQuestions.PORTS);
-        var questions = TemplateQuestions.discover(context.home(), template, all, learns, language);
-        return new InitAnswers(context.client(), call.caller().user(), all, questions, interactive);
+                        || all.containsKey(MonitoringQuestions.PORTS)
+                        || all.containsKey(InitAnswers.PREPARE);
+        var questions = TemplateQuestions.discover(context, template, all, learns, language);
+        var answers =
+                new InitAnswers(
+                        context.client(), call.caller().user(), all, questions, interactive);
+        new UnusedOptions(answers).refuseServices();
+        return answers;
     }
 
     private static List<String> settings(Call call) throws CommandFailed {
@@ -124,6 +130,7 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
         InitAnswers answers = answers(call);
         explainProposals(answers, call);
         requireComplete(answers, call);
+        new UnusedOptions(answers).warn(call);
         if (answers.needsCluster()) {
             new ArbiterQuestion(answers).check();
             topology.join(answers.address("node").toString(), answers.text("code"), "", call);
@@ -149,13 +156,15 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
         }
         return call.has(InitOperations.DIALOG)
                 ? InitOutcome.finished(List.of())
-                : new StartOffer(answers, call).finish(context.handlers());
+                : new StartOffer(answers, call).finish(context);
     }
 
     /** Shows the reasons for the proposals that are accepted without a question. */
     private static void explainProposals(InitAnswers answers, Call call) throws CommandFailed {
         String better = answers.template().learned().template();
         if (better != null
+                && answers.template().learned().units().stream()
+                        .anyMatch(ServiceAdvice::needsOwnModule)
                 && !answers.given().containsKey("directory")
                 && !call.has(InitOperations.FILE)) {
             throw new CommandFailed(
@@ -215,10 +224,27 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
                 arbiters.prepare(arbiter, module, nodes, call);
             }
             DurableFile.write(context.home().module(module).userconfig(), xml);
+            Preparation preparation = answers.preparation();
+            for (var script : preparation.scripts().entrySet()) {
+                Path file = context.home().module(module).current().resolve(script.getKey());
+                DurableFile.write(file, script.getValue());
+                FileTree.makeExecutable(file);
+            }
+            for (String node : nodes) {
+                if (!node.equals(cluster.ownNode())) {
+                    preparation.supply(context, node, answers.directories(), call);
+                }
+            }
             createDirectories(nodes, cluster, directories(answers, xml), call);
             new ModuleDelivery(context)
                     .deliverToAll(
-                            nodes, module, call, () -> answers.template().create(module, call));
+                            nodes,
+                            module,
+                            call,
+                            () -> {
+                                answers.template().create(module, call);
+                                preparation.apply(context.home().module(module), call);
+                            });
         } catch (IOException | CommandFailed failed) {
             new ChangeRecord(context.home().module(module))
                     .rollBack(answers.template().values().environment(), call);
@@ -250,8 +276,7 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
                 || !Systemctl.SYSTEM.isBooted()) {
             return xml;
         }
-        String helpers =
-                String.join(", ", new ServiceInspector().helpers(ModuleServices.resolve(services)));
+        String helpers = String.join(", ", LearnedServices.helpers(services));
         if (helpers.isEmpty()) {
             return xml;
         }
@@ -309,6 +334,7 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
             text = FilledTemplate.withCommit(text, answers.commit());
         }
         text = answers.template().values().fill(text);
+        text = answers.preparation().addTo(text, !answers.given().containsKey(InitAnswers.COMMIT));
         text = new MonitoringQuestions(answers).fill(text);
         List<Lan> shared =
                 cluster.config().lans().stream()

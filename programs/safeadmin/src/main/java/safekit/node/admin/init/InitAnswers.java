@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Done;
@@ -55,12 +56,14 @@ public record InitAnswers(
     static final String COMMIT = "commit";
 
     static final String IMAGE = "image";
+    static final String PREPARE = "prepare";
 
     private static final List<String> OPTIONAL =
             List.of(
                     ArbiterQuestion.KEY,
                     COMMIT,
                     IMAGE,
+                    PREPARE,
                     MonitoringQuestions.PORTS,
                     MonitoringQuestions.URL,
                     MonitoringQuestions.DRILL);
@@ -126,8 +129,19 @@ public record InitAnswers(
             List<String> keys = questions.stream().map(Question::key).toList();
             Collections.swap(questions, keys.indexOf("directory"), keys.indexOf("services"));
         }
+        Preparation possible = template.learned().preparation();
+        if (!possible.services().isEmpty() && (interactive || prepares())) {
+            questions.add(
+                    Question.of(
+                            PREPARE,
+                            "Prepare the services and the other node like this?",
+                            "yes",
+                            List.of(),
+                            TemplateParameter.Use.REQUIRED,
+                            template.render(possible.plan())));
+        }
         Rfs.Commit commit = FilledTemplate.commit(xml());
-        if (commit != null && !template.isDeclared()) {
+        if (commit != null && !template.isDeclared() && !possible.setsCommitMode()) {
             String text =
                     "Wait for the secondary at each write, or only at each sync (for databases)";
             questions.add(Question.required(COMMIT, text, commit.word()));
@@ -201,8 +215,20 @@ public record InitAnswers(
         return TypedAnswers.directories(template.values().value(TemplateParameter.DIRECTORY));
     }
 
+    /** A script that names its directories gets nothing that it did not ask for. */
+    private boolean prepares() {
+        return given.containsKey(PREPARE)
+                ? TypedAnswers.isYes(text(PREPARE))
+                : interactive || !given.containsKey("directory");
+    }
+
+    Preparation preparation() {
+        return prepares() ? template.learned().preparation() : Preparation.NONE;
+    }
+
     String services() {
-        List<String> learned = template.learned().units();
+        var learned = new ArrayList<>(template.learned().units());
+        learned.addAll(preparation().timers());
         return String.join(
                 ", ",
                 learned.isEmpty()
@@ -321,7 +347,8 @@ public record InitAnswers(
                 case ArbiterQuestion.KEY -> new ArbiterQuestion(this).check();
                 case "module" -> checkOnAllNodes(InitOperations.MODULE, text(key));
                 case "ip" -> checkOnAllNodes(InitOperations.IP, virtualIp().print());
-                case "services" -> checkOnAllNodes(InitOperations.SERVICES, services());
+                case "services" -> checkServices();
+                case PREPARE -> checkPrepare();
                 case "directory" -> checkDirectories();
                 case COMMIT -> commit();
                 case MonitoringQuestions.PORTS -> new MonitoringQuestions(this).ports();
@@ -336,6 +363,37 @@ public record InitAnswers(
             throw new Wrong(key, wrong.sentence());
         } catch (IOException failed) {
             throw new Wrong(key, "it cannot be checked: " + failed.getMessage());
+        }
+    }
+
+    private void checkServices() throws IOException, CommandFailed, Wrong {
+        client.local(user)
+                .call(
+                        request(
+                                InitOperations.CHECK_HERE
+                                        .arguments()
+                                        .with(InitOperations.SERVICES, services())));
+        checkOnAllNodes(
+                InitOperations.SERVICES,
+                TypedAnswers.services(services()).stream()
+                        .filter(each -> !preparation().suppliesUnit(each))
+                        .collect(Collectors.joining(", ")));
+    }
+
+    private void checkPrepare() throws CommandFailed {
+        if (!prepares() && !TypedAnswers.isNo(text(PREPARE))) {
+            throw new CommandFailed(
+                    Code.INVALID_ARGUMENT,
+                    "--prepare takes yes or no, not '%s'".formatted(text(PREPARE)));
+        }
+        if (prepares() && preparation().services().isEmpty()) {
+            throw new CommandFailed(
+                            Code.INVALID_ARGUMENT,
+                            "--prepare needs mirror.safe and running services")
+                    .because(
+                            String.join(
+                                    " ",
+                                    template.render(template.learned().directories().reasons())));
         }
     }
 

@@ -6,14 +6,17 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import safekit.core.config.init.DirectoryProposal;
 import safekit.core.config.init.ObservedService;
 import safekit.core.config.init.PortProposal;
 import safekit.core.config.init.Proposal;
 import safekit.core.config.init.ServiceAdvice;
+import safekit.core.config.init.ServiceDescription;
 import safekit.core.diagnostics.problem.Text;
-import safekit.linux.file.BinaryFiles;
+import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.install.ServiceTemplate;
+import safekit.node.cluster.OwnNode;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;
@@ -22,28 +25,41 @@ import safekit.node.errd.Systemctl;
  * What {@code init} proposes after looking at the application's services on this node.
  *
  * @param units the services, each preceded by the sockets that activate it
- * @param template the template of the catalog, if one of the services has one
+ * @param template the template of the catalog, for a single service or one that cannot share a
+ *     module
  */
 public record LearnedServices(
         List<String> units,
         Proposal directories,
         Proposal ports,
         @Nullable String template,
-        boolean hasQuadlet) {
+        boolean hasQuadlet,
+        Preparation preparation) {
     static final LearnedServices NOTHING = withoutProposal(List.of());
 
     private static LearnedServices withoutProposal(List<Text> reasons) {
         return new LearnedServices(
-                List.of(), new Proposal(List.of(), reasons), Proposal.NONE, null, false);
+                List.of(),
+                new Proposal(List.of(), reasons),
+                Proposal.NONE,
+                null,
+                false,
+                Preparation.NONE);
     }
 
-    /** A failure is reported in place of the proposal, so that the answers can still be typed. */
-    static LearnedServices of(List<String> names, boolean ipv6) {
+    /**
+     * A failure is reported in place of the proposal, so that the answers can still be typed.
+     *
+     * @param peer null while the other node is unknown
+     */
+    public static LearnedServices of(
+            DaemonContext context, @Nullable String peer, List<String> names, boolean ipv6) {
         if (names.isEmpty() || !Systemctl.SYSTEM.isBooted()) {
             return NOTHING;
         }
         try {
-            return inspect(ModuleServices.resolve(withActivatedServices(names)), ipv6);
+            return inspect(
+                    context, peer, ModuleServices.resolve(withActivatedServices(names)), ipv6);
         } catch (IOException failed) {
             return withoutProposal(
                     List.of(phrase("init.failed", String.valueOf(failed.getMessage()))));
@@ -63,36 +79,60 @@ public record LearnedServices(
         return List.copyOf(all);
     }
 
-    private static LearnedServices inspect(List<ResolvedService> services, boolean ipv6)
+    private static LearnedServices inspect(
+            DaemonContext context,
+            @Nullable String peer,
+            List<ResolvedService> services,
+            boolean ipv6)
             throws IOException {
         var inspector = new ServiceInspector();
         var units = new LinkedHashSet<String>();
         var observed = new ArrayList<ObservedService>();
         var reasons = new ArrayList<Text>();
+        var templates = new ArrayList<ServiceDescription>();
         for (ResolvedService service : services) {
             if (!service.exists()) {
                 return withoutProposal(List.of(phrase("init.unknown", service.name())));
             }
             if (service.units().getFirst().id().endsWith(".service")) {
                 List<String> sockets = ServiceInspector.sockets(service);
-                observed.add(inspector.inspect(service, sockets));
+                ObservedService found = inspector.inspect(service, sockets);
+                Optional<ServiceTemplate> template =
+                        ServiceTemplate.of(context.home(), found.name());
+                if (template.isPresent() && found.running()) {
+                    templates.add(template.get().describe());
+                }
+                observed.add(found);
+                reasons.addAll(ServiceAdvice.ofHostName(found, OwnNode.shortName()));
                 reasons.addAll(ServiceAdvice.of(observed.getLast()));
                 sockets.forEach(each -> reasons.add(phrase("init.socket", each, service.name())));
                 units.addAll(sockets);
             }
             units.add(service.name());
         }
-        Proposal directories =
-                DirectoryProposal.of(observed, inspector.foreignFiles(), BinaryFiles::isBinary);
+        var application =
+                new ApplicationSurvey(context, observed, templates, inspector.foreignFiles());
+        application.run(List.copyOf(units), peer);
+        Proposal directories = application.directories();
         reasons.addAll(directories.reasons());
         return new LearnedServices(
                 List.copyOf(units),
-                new Proposal(directories.values(), reasons),
-                PortProposal.of(observed, ipv6),
+                new Proposal(directories.values(), reasons, directories.candidates()),
+                PortProposal.of(application.described(), ipv6),
                 observed.stream()
+                        .filter(
+                                each ->
+                                        observed.size() == 1
+                                                || ServiceAdvice.needsOwnModule(each.name()))
                         .flatMap(each -> ServiceAdvice.template(each.name()).stream())
                         .findFirst()
                         .orElse(null),
-                services.stream().anyMatch(each -> each.units().getFirst().isQuadlet()));
+                services.stream().anyMatch(each -> each.units().getFirst().isQuadlet()),
+                application.preparation());
+    }
+
+    /** Those of these services whose failure should cause no failover. */
+    public static List<String> helpers(List<String> services) throws IOException {
+        return new ServiceInspector().helpers(ModuleServices.resolve(services));
     }
 }

@@ -35,24 +35,29 @@ record MonitoringQuestions(InitAnswers answers) {
         if (inspected || (template.isGeneric() && answers.interactive())) {
             Proposal ports = template.learned().ports();
             questions.add(
-                    new Question(
+                    Question.of(
                             PORTS,
                             "TCP ports to check",
                             ports.answer(),
                             List.of(),
                             Use.OPTIONAL,
-                            template.reasons(ports)));
+                            template.render(ports.reasons())));
         }
         if (answers.interactive() && template.isGeneric()) {
             questions.add(
-                    new Question(
-                            URL, "URL of a page to check", "", List.of(), Use.ADVANCED, List.of()));
+                    Question.of(
+                            URL,
+                            "URL of a page to check",
+                            "",
+                            List.of(),
+                            inspected ? Use.OPTIONAL : Use.ADVANCED,
+                            List.of()));
         }
         if (canAddDrill() && !template.learned().hasQuadlet()) {
             String text =
                     "Test-start the application on the secondary every night, without an outage?";
             questions.add(
-                    new Question(DRILL, text, "yes", List.of(), Use.REQUIRED, drillWarnings()));
+                    Question.of(DRILL, text, "yes", List.of(), Use.REQUIRED, drillWarnings()));
         }
         return questions;
     }
@@ -104,7 +109,7 @@ record MonitoringQuestions(InitAnswers answers) {
 
     /** Empty if no URL was given. */
     String httpChecker() throws CommandFailed {
-        if (answers.text(URL).isBlank()) {
+        if (answers.text(URL).strip().matches("(?i)|none")) {
             return "";
         }
         String checker =
@@ -140,7 +145,7 @@ record MonitoringQuestions(InitAnswers answers) {
     String fill(String userconfig) throws CommandFailed {
         String xml = userconfig;
         for (TcpPort port : ports()) {
-            xml = ConfigEdits.withChecker(xml, port.checker());
+            xml = ConfigEdits.withChecker(xml, answers.preparation().checker(port));
         }
         if (!httpChecker().isEmpty()) {
             xml = ConfigEdits.withChecker(xml, httpChecker());

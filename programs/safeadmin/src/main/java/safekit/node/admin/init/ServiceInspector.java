@@ -13,13 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import safekit.core.config.init.ObservedService;
 import safekit.core.config.init.ObservedService.Evidence;
 import safekit.core.config.init.ObservedService.UsedPath;
+import safekit.core.config.init.ServiceAdvice;
 import safekit.core.config.init.TcpPort;
 import safekit.core.replication.coverage.DataFiles;
+import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.linux.file.BinaryFiles;
 import safekit.linux.mount.MountTable;
 import safekit.linux.process.ControlGroup;
@@ -87,7 +90,52 @@ final class ServiceInspector {
         }
     }
 
-    /** The services that a socket unit starts. */
+    /** The running services that could belong to an application, each with its description. */
+    static Map<String, String> running() throws IOException {
+        var services = new TreeMap<String, String>();
+        for (String line : listUnits("service", "running,auto-restart")) {
+            String[] fields = line.split("\\s+", 5);
+            String name = fields[0].replaceFirst("(@-)?\\.service$", "");
+            if (!ServiceAdvice.belongsToMachine(name)) {
+                services.put(name, fields[fields.length - 1]);
+            }
+        }
+        return services;
+    }
+
+    /** The active timers whose jobs belong to the application. */
+    static List<String> timers(ScheduledJobs jobs) throws IOException {
+        var timers = new ArrayList<String>();
+        for (String line : listUnits("timer", "active")) {
+            String timer = line.split(" ", 2)[0];
+            var job = Properties.of(activatedBy(timer));
+            if (job.values("ExecStart")
+                    .anyMatch(
+                            each ->
+                                    jobs.includes(
+                                            job.words("User").findFirst().orElse("root"), each))) {
+                timers.add(timer);
+            }
+        }
+        return timers;
+    }
+
+    private static List<String> listUnits(String type, String states) throws IOException {
+        return Systemctl.SYSTEM
+                .run(
+                        List.of(
+                                "list-units",
+                                "--plain",
+                                "--no-legend",
+                                "--full",
+                                "--type=" + type,
+                                "--state=" + states))
+                .lines()
+                .map(String::strip)
+                .toList();
+    }
+
+    /** The services that a socket or a timer starts. */
     static List<String> activatedBy(String socket) throws IOException {
         return Properties.of(List.of(socket)).words("Triggers").toList();
     }
@@ -151,7 +199,14 @@ final class ServiceInspector {
         }
         boolean dynamicUser = unit.words("DynamicUser").anyMatch("yes"::equals);
         return new ObservedService(
-                name, !pids.isEmpty(), user, dynamicUser, paths, listeners(unit, pids));
+                name,
+                !pids.isEmpty()
+                        || service.isActive()
+                        || service.units().stream().anyMatch(SystemdUnit::isBetweenRuns),
+                user,
+                dynamicUser,
+                paths,
+                listeners(unit, pids));
     }
 
     /** The running services that listen on no socket; none unless another of the services does. */
@@ -167,6 +222,7 @@ final class ServiceInspector {
             hasServer |= listens;
             if (!listens
                     && (!pids.isEmpty()
+                            || service.name().endsWith(".timer")
                             || service.units().stream().anyMatch(SystemdUnit::isBetweenRuns))) {
                 helpers.add(service.name());
             }

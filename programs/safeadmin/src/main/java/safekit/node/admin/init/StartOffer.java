@@ -8,11 +8,15 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.DrillOperations;
 import safekit.api.catalog.InitOperations;
 import safekit.api.catalog.MonitoringOperations;
+import safekit.api.drill.DrillReport;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.Question;
 import safekit.core.config.init.TypedAnswers;
+import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.coverage.StandbyFiles;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 
@@ -61,7 +65,8 @@ public final class StartOffer {
     }
 
     /** Concludes without a question. */
-    public InitOutcome finish(Handlers handlers) throws IOException, CommandFailed {
+    public InitOutcome finish(DaemonContext context) throws IOException, CommandFailed {
+        Handlers handlers = context.handlers();
         SourceQuestion source = sourceQuestion();
         boolean shownInDialog = call.has(InitOperations.CREATED);
         List<String> notes = source == null || shownInDialog ? List.of() : source.conclusion();
@@ -85,7 +90,47 @@ public final class StartOffer {
                             .formatted(module, command(source)));
             throw failed;
         }
+        if (source != null) {
+            drill(context);
+        }
         return InitOutcome.finished(List.of()).withConnection(answers.template().connection());
+    }
+
+    /** The module is running by now, so the outcome does not change the exit code. */
+    private void drill(DaemonContext context) {
+        try {
+            new StandbyFiles(context)
+                    .copyPending(context.home().module(module))
+                    .forEach(call::step);
+            DrillReport report =
+                    context.handlers()
+                            .invoke(
+                                    DrillOperations.DRILL
+                                            .arguments()
+                                            .with(Common.MODULE, module)
+                                            .with(DrillOperations.ISOLATED, true),
+                                    call);
+            DrillReport.Failure failure = report.failure();
+            if (failure == null) {
+                call.step(
+                        "Proven: the application starts on %s with the replicated data. Probes: %s."
+                                .formatted(report.secondary(), report.probe()));
+                report.notes().forEach(call::step);
+                call.step(
+                        "Not tested: that clients reach it after a failover. For that, run: safekit drill -m "
+                                + module);
+            } else {
+                call.warnWithLabel(
+                        "do not rely on a failover yet: "
+                                + failure.what()
+                                + ". "
+                                + failure.cause());
+            }
+        } catch (IOException | CommandFailed refused) {
+            call.step(
+                    "Not tested: that the application starts on the secondary, because "
+                            + refused.getMessage());
+        }
     }
 
     private void requireSafeStart(Handlers handlers, @Nullable SourceQuestion source)

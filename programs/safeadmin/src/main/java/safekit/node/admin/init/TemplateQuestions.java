@@ -1,21 +1,29 @@
 package safekit.node.admin.init;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.init.Question;
-import safekit.core.config.init.Proposal;
 import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TemplateValues;
 import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.module.FilledTemplate;
 import safekit.core.diagnostics.problem.Language;
+import safekit.core.diagnostics.problem.Text;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.ChangeRecord;
 import safekit.node.admin.install.SetupScript;
 import safekit.node.admin.install.Template;
+import safekit.node.cluster.Cluster;
+import safekit.node.disk.FileCounter;
+import safekit.node.errd.Systemctl;
 import safekit.node.home.Home;
 import safekit.node.local.Reporter;
 
@@ -32,18 +40,21 @@ public record TemplateQuestions(
      * @param learns whether a generic template gets its defaults from the given services
      */
     static TemplateQuestions discover(
-            Home home,
+            DaemonContext context,
             Template template,
             Map<String, String> given,
             boolean learns,
             Language language)
             throws IOException, CommandFailed {
+        Home home = context.home();
         var typed = new TemplateValues(template.declaration(), template.userconfig(), given, "");
         LearnedServices learned = LearnedServices.NOTHING;
         String found;
         if (learns && isGeneric(template)) {
             learned =
                     LearnedServices.of(
+                            context,
+                            peer(context.cluster().current(), given),
                             TypedAnswers.services(typed.value(TemplateParameter.SERVICES)),
                             typed.value(TemplateParameter.VIRTUAL_IP).contains(":"));
             found = TemplateParameter.DIRECTORY + "=" + learned.directories().answer();
@@ -53,6 +64,42 @@ public record TemplateQuestions(
         var values =
                 new TemplateValues(template.declaration(), template.userconfig(), given, found);
         return new TemplateQuestions(home, template, values, learned, language);
+    }
+
+    private static @Nullable String peer(@Nullable Cluster cluster, Map<String, String> given) {
+        List<String> others =
+                cluster == null
+                        ? List.of()
+                        : cluster.config().nodes().stream()
+                                .filter(each -> !each.equals(cluster.ownNode()))
+                                .toList();
+        return others.stream()
+                .filter(
+                        each ->
+                                others.size() == 1
+                                        || each.equalsIgnoreCase(
+                                                given.getOrDefault("peer", "").strip()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Adds the node's running services, or the proposed directories with their sizes. */
+    public Question withItems(Question question) throws IOException {
+        var items = new ArrayList<Question.Item>();
+        if (question.key().equals("services") && isGeneric() && Systemctl.SYSTEM.isBooted()) {
+            ServiceInspector.running()
+                    .forEach((name, text) -> items.add(new Question.Item(name, text, null)));
+        } else if (question.key().equals("directory")) {
+            for (var each : learned.directories().candidates().entrySet()) {
+                items.add(
+                        new Question.Item(
+                                each.getKey(),
+                                render(List.of(each.getValue())).getFirst(),
+                                FileCounter.count(
+                                        List.of(Path.of(each.getKey())), Duration.ofMillis(300))));
+            }
+        }
+        return question.withItems(items);
     }
 
     /**
@@ -72,8 +119,8 @@ public record TemplateQuestions(
     }
 
     /** The reasons quote file names, which can contain control characters. */
-    List<String> reasons(Proposal proposal) {
-        return proposal.reasons().stream()
+    List<String> render(List<Text> reasons) {
+        return reasons.stream()
                 .map(each -> language.render(each).replaceAll("\\p{Cc}", "?"))
                 .toList();
     }
@@ -86,14 +133,14 @@ public record TemplateQuestions(
         return values.parameters().stream()
                 .map(
                         each ->
-                                new Question(
+                                Question.of(
                                         each.key(),
                                         each.label(),
                                         values.defaultValue(each.name()),
                                         each.choices(),
                                         each.use(),
                                         each.name().equals(TemplateParameter.DIRECTORY)
-                                                ? reasons(learned.directories())
+                                                ? render(learned.directories().reasons())
                                                 : List.of()))
                 .toList();
     }

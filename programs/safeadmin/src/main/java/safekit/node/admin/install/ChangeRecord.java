@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -18,6 +19,12 @@ import safekit.node.script.Scripts;
  */
 public record ChangeRecord(ModuleHome module) {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    /** Call this before a change that only a failed init undoes. */
+    public void addLasting(Path file, String text) throws IOException, CommandFailed {
+        String _ =
+                run(script("add").arguments(List.of("--lasting", "--file", file.toString(), text)));
+    }
 
     /** Call this when init has made its last change. */
     public void finish() throws IOException, CommandFailed {

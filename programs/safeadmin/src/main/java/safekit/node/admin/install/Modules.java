@@ -16,6 +16,7 @@ import safekit.core.config.Spelling;
 import safekit.core.config.module.ModuleConfig;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
+import safekit.node.errd.ModuleServices;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.ActiveConfig;
@@ -178,5 +179,24 @@ public record Modules(Home home) {
 
     private static Path idFile(ModuleHome module) {
         return module.userVar().resolve("id");
+    }
+
+    /** The name under which a module has this service, with or without its suffix. */
+    public String requiredService(String module, String typed) throws IOException, CommandFailed {
+        List<String> services = ModuleServices.started(requiredConfig(module).user());
+        String name = typed.strip().replaceFirst("\\.service$", "");
+        return services.stream()
+                .filter(each -> each.equals(name) || each.equals(name + ".service"))
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new CommandFailed(
+                                                Problem.Code.NOT_FOUND,
+                                                "%s has no service '%s'".formatted(module, name))
+                                        .because(
+                                                "it has "
+                                                        + (services.isEmpty()
+                                                                ? "none"
+                                                                : String.join(", ", services))));
     }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.drill.Drill;
+import safekit.core.ha.drill.PrimarySample;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.process.ProcessIdentity;
 import safekit.linux.process.Program;
@@ -123,11 +124,13 @@ public final class Sandbox {
     }
 
     /** Call this once the module's files are frozen. */
-    public void begin(Drill.Setup setup, List<String> probes, String command) throws IOException {
+    public void begin(Drill.Setup setup, List<String> probes, String command, PrimarySample primary)
+            throws IOException {
         Poll.until(
                 TIMEOUT, SandboxService.POLL, () -> Files.exists(files.exchange()) || !isAlive());
         SandboxMounts mounts = SandboxMounts.of(module);
-        files.write(new Request(setup, probes, command, mounts.missing(), mounts.overlaid()));
+        files.write(
+                new Request(setup, probes, command, mounts.missing(), mounts.overlaid(), primary));
     }
 
     public Optional<Progress> progress() throws IOException {

@@ -11,6 +11,7 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.ha.drill.Drill;
 import safekit.core.ha.drill.Drill.Outcome;
 import safekit.core.ha.drill.DrillStep;
+import safekit.core.ha.drill.PrimarySample;
 import safekit.core.ha.drill.SandboxFindings;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.operation.Json;
@@ -32,7 +33,8 @@ public record SandboxFiles(Path top) {
             List<String> probes,
             String command,
             List<String> missingMounts,
-            List<String> overlaidMounts) {}
+            List<String> overlaidMounts,
+            PrimarySample primary) {}
 
     /** How far the drill has come. */
     public record Progress(Drill drill, SandboxFindings findings) {

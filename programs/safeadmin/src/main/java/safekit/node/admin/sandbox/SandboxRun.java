@@ -30,6 +30,7 @@ import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.process.Program;
+import safekit.node.admin.install.ServiceTemplate;
 import safekit.node.admin.sandbox.SandboxFiles.Progress;
 import safekit.node.admin.sandbox.SandboxFiles.Request;
 import safekit.node.home.ModuleHome;
@@ -105,14 +106,23 @@ public final class SandboxRun {
     }
 
     private Optional<IsolatedDrillFailure> test() throws IOException {
+        var same = new SameApplication(config, request.primary());
         Optional<IsolatedDrillFailure> failure = start();
         if (failure.isEmpty()) {
             failure = check();
         }
+        if (failure.isEmpty()) {
+            failure = same.otherData();
+        }
         if (failure.isEmpty() && !request.probes().isEmpty()) {
             begin(DrillStep.PROBE);
             for (String probe : request.probes()) {
-                failure = failure.isPresent() ? failure : probe(probe);
+                if (failure.isEmpty() && !untested.contains(probe)) {
+                    failure =
+                            probe.startsWith(SandboxFindings.PAGE)
+                                    ? comparePage(same, probe)
+                                    : probe(probe);
+                }
             }
         }
         if (failure.isEmpty()) {
@@ -162,13 +172,35 @@ public final class SandboxRun {
         }
     }
 
+    /** Some applications show another page while they start. */
+    private Optional<IsolatedDrillFailure> comparePage(SameApplication same, String resource)
+            throws IOException {
+        Deadline retries = Deadline.after(PROBE_RETRIES);
+        do {
+            awaited = same.otherPage(resource).orElse(null);
+        } while (awaited != null && Poll.again(retries, PROBE_INTERVAL));
+        return Optional.ofNullable(awaited);
+    }
+
+    private Program programOf(String probe) {
+        return switch (probe) {
+            case SandboxFindings.COMMAND -> Program.of("sh", "-c", request.command());
+            case SandboxFindings.SCRIPT ->
+                    Program.of(String.valueOf(Scripts.find(module.userBin(), probe)));
+            default ->
+                    ServiceTemplate.of(
+                                    module.home(),
+                                    probe.substring(SandboxFindings.SERVICE.length()))
+                            .orElseThrow()
+                            .probe();
+        };
+    }
+
     private Optional<IsolatedDrillFailure> probe(String probe) throws IOException {
-        boolean isScript = probe.equals(SandboxFindings.SCRIPT);
+        boolean isScript = !probe.equals(SandboxFindings.COMMAND);
         Drill.Setup setup = request.setup();
         Program program =
-                (isScript
-                                ? Program.of(String.valueOf(Scripts.find(module.userBin(), probe)))
-                                : Program.of("sh", "-c", request.command()))
+                programOf(probe)
                         .directory(isScript ? module.userBin() : Path.of("/"))
                         .environment(Scripts.environment(module, config.user()))
                         .environment(

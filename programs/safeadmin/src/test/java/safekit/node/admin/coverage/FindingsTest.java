@@ -47,16 +47,18 @@ class FindingsTest {
 
     @Test
     void a_file_counts_from_the_next_scan_and_after_a_restart() {
-        assertThat(afterScans(1).problems(coverage)).isEmpty();
-        assertThat(afterScans(2).problems(coverage)).hasSize(1);
-        assertThat(new Findings(stored).problems(coverage)).hasSize(1);
+        assertThat(afterScans(1).problems("node1", coverage)).isEmpty();
+        assertThat(afterScans(2).problems("node1", coverage)).hasSize(1);
+        assertThat(new Findings(stored).problems("node1", coverage)).hasSize(1);
     }
 
     @Test
     void a_file_that_is_declared_local_is_forgotten() {
         Findings findings = afterScans(2);
-        assertThat(findings.problems(coverage)).hasSize(1);
-        assertThat(findings.problems(new Coverage("db", List.of(data.toString()), _ -> false)))
+        assertThat(findings.problems("node1", coverage)).hasSize(1);
+        assertThat(
+                        findings.problems(
+                                "node1", new Coverage("db", List.of(data.toString()), _ -> false)))
                 .isEmpty();
         assertThat(new Findings(stored).isEmpty()).isTrue();
     }
@@ -64,31 +66,31 @@ class FindingsTest {
     @Test
     void an_empty_file_does_not_count() throws IOException {
         Files.writeString(data, "");
-        assertThat(afterScans(2).problems(coverage)).isEmpty();
+        assertThat(afterScans(2).problems("node1", coverage)).isEmpty();
     }
 
     @Test
     void a_file_that_was_replaced_by_a_symlink_is_forgotten() throws IOException {
         Findings findings = afterScans(2);
         Files.createSymbolicLink(data, Files.move(data, directory.resolve("moved")));
-        assertThat(findings.problems(coverage)).isEmpty();
+        assertThat(findings.problems("node1", coverage)).isEmpty();
     }
 
     @Test
     void a_failed_write_hides_nothing_and_is_repeated() throws IOException {
         Findings findings = afterScans(2);
         Files.createDirectories(stored.resolve("obstacle"));
-        assertThat(findings.problems(coverage)).hasSize(1);
+        assertThat(findings.problems("node1", coverage)).hasSize(1);
         FileTree.delete(stored);
-        assertThat(findings.problems(coverage)).hasSize(1);
-        assertThat(new Findings(stored).problems(coverage)).hasSize(1);
+        assertThat(findings.problems("node1", coverage)).hasSize(1);
+        assertThat(new Findings(stored).problems("node1", coverage)).hasSize(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "null", "{", "{}", "{\"files\":[null]}", "{\"files\":[{}]}"})
     void a_damaged_file_is_replaced(String content) throws IOException {
         Files.writeString(stored, content);
-        assertThat(afterScans(2).problems(coverage)).hasSize(1);
-        assertThat(new Findings(stored).problems(coverage)).hasSize(1);
+        assertThat(afterScans(2).problems("node1", coverage)).hasSize(1);
+        assertThat(new Findings(stored).problems("node1", coverage)).hasSize(1);
     }
 }

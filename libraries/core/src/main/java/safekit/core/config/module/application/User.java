@@ -27,6 +27,23 @@ public record User(
     /** The variable that names the distribution's unit for a template's server. */
     public static final String REPLACES = "REPLACES";
 
+    /** The ident of a service's checker. Those of its ports add an underscore and the number. */
+    public static String ident(String service) {
+        return service.replaceFirst("\\.service$", "")
+                .replaceAll("\\W", "_")
+                .replaceFirst("^(?![A-Za-z])", "s");
+    }
+
+    /** Whether {@code init} has named a checker after this service. */
+    public static boolean isCheckerOf(String service, String checkerIdent) {
+        return checkerIdent.matches(ident(service) + "(_\\d+)?");
+    }
+
+    /** The variable that lists the log files of one service. */
+    public static String logVariable(String service) {
+        return "APPLICATION_LOG_" + ident(service);
+    }
+
     /** The definition of {@link #SERVICES} that counts, which is the last. */
     public Optional<Variable> servicesVariable() {
         return variable(SERVICES);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -12,6 +13,7 @@ import safekit.api.catalog.MonitoringOperations;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.InitQuestions;
 import safekit.api.init.NodeData;
+import safekit.api.init.Question;
 import safekit.core.diagnostics.problem.Language;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.init.FirstModule;
@@ -48,14 +50,18 @@ public record InitHandlers(DaemonContext context, FirstModule creation) {
                     .step();
         }
         return call.has(InitOperations.CREATED)
-                ? new StartOffer(creation.answers(call), call).finish(context.handlers())
+                ? new StartOffer(creation.answers(call), call).finish(context)
                 : creation.create(call);
     }
 
     private InitQuestions questions(Call call) throws IOException, CommandFailed {
         Language language = Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE));
         InitAnswers answers = creation.answers(call, true, language);
-        return new InitQuestions(answers.questions(), answers.template().learned().template());
+        var questions = new ArrayList<Question>();
+        for (Question each : answers.questions()) {
+            questions.add(answers.template().withItems(each));
+        }
+        return new InitQuestions(questions, answers.template().learned().template());
     }
 
     private void check(Call call) throws IOException, CommandFailed {

@@ -49,7 +49,7 @@ public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
         context.board().all().stream()
                 .filter(
                         each ->
-                                each.code() == ProblemCode.DATA_NOT_REPLICATED
+                                each.code().is(ProblemCode.Trait.STAYS_BEHIND)
                                         && moves.test(each.module()))
                 .forEach(
                         each ->

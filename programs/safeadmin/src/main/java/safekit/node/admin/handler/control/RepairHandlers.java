@@ -9,6 +9,7 @@ import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.MaintenanceOperations;
+import safekit.api.catalog.ServiceOperations;
 import safekit.api.control.ControlPlan;
 import safekit.api.control.RepairPlan;
 import safekit.core.base.ModuleState;
@@ -37,6 +38,7 @@ public record RepairHandlers(DaemonContext context, MaintenanceKeeper keeper) {
         handlers.guard(MaintenanceOperations.MAINTENANCE_ON, this::refuse);
         handlers.guard(ControlOperations.RESTART, this::refuse);
         handlers.guard(ControlOperations.SWAP, this::refuse);
+        handlers.guard(ServiceOperations.RESTART, this::refuse);
         for (var start :
                 List.of(
                         ControlOperations.START,

@@ -65,6 +65,14 @@ public record LogHandlers(DaemonContext context) {
         ModuleHome module = context.configured(call);
         User user = context.modules().requiredConfig(module.name()).user();
         var log = new ApplicationLog(module, Scripts.environment(module, user));
+        if (call.has(MonitoringOperations.ONLY_SERVICE)) {
+            log =
+                    log.of(
+                            context.modules()
+                                    .requiredService(
+                                            module.name(),
+                                            call.get(MonitoringOperations.ONLY_SERVICE)));
+        }
         return new ApplicationLogs(log.tail(call.get(MonitoringOperations.LINES)));
     }
 

@@ -1,18 +1,25 @@
 package safekit.node.admin.handler.monitoring;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem.Code;
+import safekit.api.catalog.MonitoringOperations;
 import safekit.api.catalog.ProcessOperations;
+import safekit.api.monitoring.NodeUsage;
 import safekit.api.monitoring.ProcessList;
+import safekit.linux.mount.MountTable;
 import safekit.linux.process.ProcessEntry;
 import safekit.linux.process.ProcessTable;
 import safekit.linux.process.Signals;
@@ -34,6 +41,7 @@ public record ProcessHandlers(Home home) {
             Set.of("safekit.node.admin.Main", "safekit.node.module.Main");
 
     public void register(Handlers handlers) {
+        handlers.add(MonitoringOperations.USAGE, _ -> usage());
         handlers.add(ProcessOperations.KILL, ProcessHandlers::kill);
         handlers.add(
                 ProcessOperations.PROCESSTREE_LIST,
@@ -155,5 +163,34 @@ public record ProcessHandlers(Home home) {
                     new ProcessList.Entry(each.id(), each.parent(), each.name(), each.arguments()));
         }
         return new ProcessList(list);
+    }
+
+    private static NodeUsage usage() throws IOException {
+        String memory = Files.readString(Path.of("/proc/meminfo"));
+        ToLongFunction<String> bytes =
+                name ->
+                        1024
+                                * Long.parseLong(
+                                        memory.replaceFirst("(?s).*" + name + ": *(\\d+).*", "$1"));
+        var disks = new LinkedHashMap<String, NodeUsage.Disk>();
+        for (var mount : MountTable.read().mounts()) {
+            if (mount.source().startsWith("/dev/") && mount.options().contains("rw")) {
+                var top = new File(mount.point());
+                disks.computeIfAbsent(
+                        mount.source(),
+                        _ ->
+                                new NodeUsage.Disk(
+                                        mount.point(), top.getTotalSpace(), top.getUsableSpace()));
+            }
+        }
+        int cpus = Runtime.getRuntime().availableProcessors();
+        double load =
+                Double.parseDouble(Files.readString(Path.of("/proc/loadavg")).split(" ", 2)[0]);
+        return new NodeUsage(
+                cpus,
+                Math.round(100 * load / cpus),
+                bytes.applyAsLong("MemTotal"),
+                bytes.applyAsLong("MemAvailable"),
+                List.copyOf(disks.values()));
     }
 }

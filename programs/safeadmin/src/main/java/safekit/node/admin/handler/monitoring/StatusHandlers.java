@@ -7,16 +7,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.MonitoringOperations;
+import safekit.api.catalog.ServiceOperations;
 import safekit.api.catalog.SuggestedCommands;
 import safekit.api.monitoring.ClusterStatus;
 import safekit.api.monitoring.NodeStatus;
 import safekit.api.monitoring.PassedDrill;
+import safekit.api.monitoring.ServiceList;
 import safekit.api.monitoring.StandbyStart;
+import safekit.core.config.module.ModuleConfig;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
@@ -28,14 +33,17 @@ import safekit.core.diagnostics.status.StatusEvaluator;
 import safekit.core.diagnostics.status.Verdict;
 import safekit.core.ha.farm.MemberTable;
 import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.drill.DrillStore;
 import safekit.node.admin.drill.IsolatedDrillStore;
 import safekit.node.admin.health.CurrentMembers;
 import safekit.node.admin.install.Modules;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.cluster.Cluster;
+import safekit.node.errd.Systemctl;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.Dates;
 
@@ -43,6 +51,7 @@ import safekit.node.store.Dates;
  * Reports where modules run, whether their data is safe, and what to fix (docs/manual/status.md).
  */
 public final class StatusHandlers {
+    private static final Duration SERVICES_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration DATING_INTERVAL = Duration.ofSeconds(15);
 
     private final DaemonContext context;
@@ -71,15 +80,57 @@ public final class StatusHandlers {
         long now = Dates.now().getEpochSecond();
         var passed = new ArrayList<PassedDrill>();
         var starts = new ArrayList<StandbyStart>();
+        var addresses = new TreeMap<String, List<String>>();
         for (String name : context.modules().configured()) {
             if (!call.has(Common.MODULE) || name.equals(call.module())) {
                 ModuleHome module = context.home().module(name);
                 Optional.ofNullable(DrillStore.lastPass(module)).ifPresent(passed::add);
                 IsolatedDrillStore.lastPass(module).ifPresent(starts::add);
+                ModuleConfig config = context.modules().readable(name);
+                if (config != null && !config.virtualAddresses().isEmpty()) {
+                    addresses.put(
+                            name,
+                            config.virtualAddresses().stream()
+                                    .map(each -> each.address().host())
+                                    .toList());
+                }
             }
         }
         return ClusterStatus.of(verdict, SuggestedCommands::parse, language, now)
-                .withDrills(passed, starts);
+                .withDrills(passed, starts)
+                .withApplications(
+                        addresses,
+                        call.has(Common.MODULE) ? services(verdict, call.module()) : null);
+    }
+
+    /**
+     * The verdict does not depend on the list, so a node that is slow or older is not waited for.
+     */
+    private @Nullable ServiceList services(Verdict verdict, String module) {
+        List<String> serving =
+                verdict.modules().stream().flatMap(each -> each.serving().stream()).toList();
+        if (serving.isEmpty() || !Systemctl.SYSTEM.isBooted()) {
+            return null;
+        }
+        String node = serving.contains(verdict.self()) ? verdict.self() : serving.getFirst();
+        var request = ServiceOperations.LIST.arguments().with(Common.MODULE, module);
+        try {
+            return Deadline.after(SERVICES_TIMEOUT)
+                    .await(
+                            Threads.call(
+                                    "services",
+                                    () ->
+                                            context.client()
+                                                    .ask(
+                                                            node,
+                                                            request,
+                                                            NodeClient::request,
+                                                            NodeClient.after(SERVICES_TIMEOUT))));
+        } catch (IOException | ExecutionException | TimeoutException e) {
+            System.getLogger(StatusHandlers.class.getName())
+                    .log(System.Logger.Level.DEBUG, "the services cannot be listed", e);
+            return null;
+        }
     }
 
     /** Before it reports that all is well, it has the other nodes confirm that. */

@@ -1,0 +1,74 @@
+package safekit.api.catalog;
+
+import java.util.List;
+import safekit.api.Common;
+import safekit.api.Done;
+import safekit.api.Operation;
+import safekit.api.Operation.Group;
+import safekit.api.Operation.Subject;
+import safekit.api.Parameter;
+import safekit.api.Role;
+import safekit.api.config.FileDigests;
+import safekit.api.monitoring.ServiceList;
+
+/** The operations on the single services of a module, and on their unreplicated files. */
+public final class ServiceOperations {
+    static final Subject SUBJECT = new Subject(Group.MODULES);
+
+    public static final Parameter<String> SERVICE =
+            Parameter.text("service")
+                    .asWord("SERVICE")
+                    .required()
+                    .described("the name of a systemd service");
+    public static final Parameter<List<String>> FILES =
+            Parameter.list("files")
+                    .asWord("FILE...")
+                    .required()
+                    .described("absolute paths on this node");
+    public static final Parameter<Long> TRANSFER = Parameter.longNumber("transfer").required();
+    public static final Parameter<byte[]> CHUNK = Parameter.bytes("chunk");
+    public static final Parameter<Boolean> REPLACES = Parameter.flag("replaces");
+
+    public static final Operation<ServiceList> LIST =
+            SUBJECT.query("service list", Role.MONITOR, ServiceList.class)
+                    .summary("show the state, checks and restarts of each service on this node")
+                    .with(Common.MODULE)
+                    .example("safekit service list -m wiki", "see which service of wiki has failed")
+                    .add();
+
+    public static final Operation<Done> RESTART =
+            SUBJECT.action("service restart", Role.CONTROL)
+                    .summary("restart one service of a module")
+                    .description(
+                            "The module stays ready. systemd also restarts the units that require this one.")
+                    .with(Common.MODULE, SERVICE)
+                    .example(
+                            "safekit service restart apache2 -m wiki",
+                            "restart Apache, but not the database")
+                    .add();
+
+    public static final Operation<Done> COPY_FILES =
+            SUBJECT.action("module copy-files", Role.ADMIN)
+                    .summary("copy files that cannot be replicated to the other node of a mirror")
+                    .description(
+                            "The files that it replaces are saved in SAFEVAR/replaced-files on that node. It refuses host keys and other files that belong to a node.")
+                    .with(Common.MODULE, FILES)
+                    .example(
+                            "safekit module copy-files /etc/default/slapd -m ldap",
+                            "make this file equal on both nodes")
+                    .add();
+
+    public static final Operation<FileDigests> DIGESTS =
+            SUBJECT.peerQuery("files digest", Role.ADMIN, FileDigests.class)
+                    .summary("compute the digests of files, and look up packages")
+                    .with(FILES)
+                    .add();
+
+    public static final Operation<Done> RECEIVE_FILES =
+            SUBJECT.unauditedPeerAction("files receive")
+                    .summary("store a part of an archive of files, or unpack it")
+                    .with(TRANSFER, CHUNK, REPLACES)
+                    .add();
+
+    private ServiceOperations() {}
+}

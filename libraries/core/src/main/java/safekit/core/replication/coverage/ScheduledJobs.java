@@ -1,0 +1,68 @@
+package safekit.core.replication.coverage;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import safekit.core.config.module.replication.Paths;
+import safekit.core.diagnostics.message.CommandText;
+
+/**
+ * Recognizes the timers and cron jobs of an application.
+ *
+ * @param users those that run its services
+ * @param directories those of its data and programs
+ */
+public record ScheduledJobs(Collection<String> users, Collection<String> directories) {
+    private static final String GUARD = "systemctl -q is-active ";
+    private static final String TIME = "\\s*(?:@(?!reboot)\\w+|[\\d*]\\S*(?:\\s+\\S+){4})\\s+";
+    private static final Pattern SYSTEM_JOB = Pattern.compile(TIME + "(\\S+)\\s+(.+)");
+    private static final Pattern USER_JOB = Pattern.compile(TIME + "()(.+)");
+
+    /**
+     * A job of root that only names the application's files among others, such as a backup, is the
+     * node's.
+     */
+    public boolean includes(String user, String command) {
+        if (!user.equals("root") && !user.equals("nobody") && users.contains(user)) {
+            return true;
+        }
+        return UsedFiles.pathsIn(command).stream()
+                        .filter(
+                                path ->
+                                        !path.matches(
+                                                "(/usr)?/s?bin/.*|/(dev|run|tmp|var/lock)/.*"))
+                        .limit(1)
+                        .anyMatch(
+                                path ->
+                                        directories.stream()
+                                                .anyMatch(each -> Paths.contains(each, path)))
+                && !command.matches(".*\\b(tar|rsync|restic|borg)\\s.*");
+    }
+
+    /** Needs no SafeKit and no state, so it also holds after a crash and after a release. */
+    public static String guard(String service) {
+        return GUARD + CommandText.shellWord(service) + " || exit 0; ";
+    }
+
+    /**
+     * The crontab in which the application's jobs run only where this service does.
+     *
+     * @param owner empty if each line names its user
+     */
+    public String guarded(String crontab, String owner, String service) {
+        var lines = new ArrayList<String>();
+        for (String line : crontab.split("\n", -1)) {
+            Matcher job = (owner.isEmpty() ? SYSTEM_JOB : USER_JOB).matcher(line);
+            boolean applies =
+                    job.matches()
+                            && !job.group(2).startsWith(GUARD)
+                            && includes(owner + job.group(1), job.group(2));
+            lines.add(
+                    applies
+                            ? line.substring(0, job.start(2)) + guard(service) + job.group(2)
+                            : line);
+        }
+        return String.join("\n", lines);
+    }
+}

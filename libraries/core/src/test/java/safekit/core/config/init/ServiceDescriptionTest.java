@@ -1,0 +1,70 @@
+package safekit.core.config.init;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import safekit.core.config.module.ConfigEdits;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleReader;
+import safekit.core.config.module.checker.Checker;
+import safekit.core.config.module.replication.Rfs;
+
+class ServiceDescriptionTest {
+    private static final String MIRROR =
+            """
+            <safe>
+              <macro name="DIRECTORY" value="/var/lib/db"/>
+              <service mode="mirror">
+                <heart><heartbeat name="default"/></heart>
+                <rfs>
+                  <replicated dir="%DIRECTORY%"/>
+                  <replicated dir="/srv/uploads"/>
+                </rfs>
+                <user></user>
+              </service>
+            </safe>
+            """;
+
+    private final ServiceDescription database =
+            new ServiceDescription(
+                    "postgresql@15-main",
+                    "postgresql",
+                    List.of(
+                            "DATA=/srv/uploads",
+                            "DATA=/var/lib/db",
+                            "COMMIT=sync",
+                            "CHILD=<notreplicated path=\"temp\"/>",
+                            "LOG=/var/log/db.log",
+                            "CHECK=yes"));
+
+    private static ModuleConfig read(String xml) {
+        return ModuleReader.read("", xml, Map.of()).usable();
+    }
+
+    @Test
+    void only_the_database_gets_its_commit_mode() {
+        ModuleConfig config = read(database.addTo(MIRROR, true));
+        assertThat(config.directories().getFirst().commit()).isEqualTo(Rfs.Commit.SYNC);
+        assertThat(config.directories().getFirst().exclusions()).hasSize(1);
+        assertThat(config.directories().getLast().commit()).isNull();
+        assertThat(config.replication().weakestCommit()).isEqualTo(Rfs.Commit.SYNC);
+        assertThat(read(database.addTo(MIRROR, false)).replication().weakestCommit())
+                .isEqualTo(Rfs.Commit.WRITE);
+    }
+
+    @Test
+    void checkers_are_removed_one_by_one() {
+        String xml =
+                database.addTo(
+                        ConfigEdits.withChecker(MIRROR, new TcpPort("::1", 80).checker("web_")),
+                        true);
+        assertThat(read(ConfigEdits.withoutChecker(xml, "web_80")).checkers())
+                .map(Checker::resource)
+                .containsExactly("custom.postgresql_15_main");
+        assertThat(read(ConfigEdits.withoutChecker(xml, "postgresql_15_main")).checkers())
+                .map(Checker::resource)
+                .containsExactly("tcp.web_80");
+    }
+}

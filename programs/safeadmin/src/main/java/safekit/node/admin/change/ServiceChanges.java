@@ -1,0 +1,236 @@
+package safekit.node.admin.change;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.InitOperations;
+import safekit.api.catalog.ServiceOperations;
+import safekit.core.config.init.ServiceAdvice;
+import safekit.core.config.init.TcpPort;
+import safekit.core.config.init.TypedAnswers;
+import safekit.core.config.module.ConfigEdits;
+import safekit.core.config.module.FilledTemplate;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.application.User;
+import safekit.core.config.module.checker.Checker;
+import safekit.core.config.module.replication.Paths;
+import safekit.core.diagnostics.problem.Text;
+import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.coverage.Crontabs;
+import safekit.node.admin.coverage.StandbyFiles;
+import safekit.node.admin.init.LearnedServices;
+import safekit.node.admin.init.Preparation;
+import safekit.node.admin.operation.Call;
+import safekit.node.errd.ModuleServices;
+import safekit.node.errd.ResolvedService;
+import safekit.node.errd.Systemctl;
+import safekit.node.home.ModuleHome;
+
+/** What {@code module add-service} and {@code module remove-service} change. */
+record ServiceChanges(DaemonContext context, Call call) {
+    /** Empty if the module has the service already. */
+    Optional<Change> add() throws IOException, CommandFailed {
+        ModuleHome module = context.configured(call);
+        ModuleConfig config = context.modules().requiredConfig(module.name());
+        User user = userOf(config);
+        List<String> names =
+                TypedAnswers.services(call.get(ServiceOperations.SERVICE)).stream()
+                        .filter(
+                                name ->
+                                        user.services().stream()
+                                                .noneMatch(
+                                                        each ->
+                                                                User.ident(each)
+                                                                        .equals(User.ident(name))))
+                        .toList();
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        String peer = requirePrimary(module);
+        LearnedServices learned =
+                LearnedServices.of(
+                        context,
+                        peer,
+                        names,
+                        config.virtualAddresses().stream()
+                                .anyMatch(each -> each.address().host().contains(":")));
+        Preparation preparation = learned.preparation();
+        List<String> added =
+                Stream.concat(learned.units().stream(), preparation.timers().stream())
+                        .filter(each -> !user.services().contains(each))
+                        .toList();
+        check(learned, added);
+        List<String> services = Stream.concat(user.services().stream(), added.stream()).toList();
+        List<String> helpers =
+                Stream.concat(
+                                user.words(User.HELPERS).stream(),
+                                LearnedServices.helpers(services).stream().filter(added::contains))
+                        .toList();
+        List<String> directories =
+                learned.directories().candidates().keySet().stream()
+                        .filter(
+                                path ->
+                                        config.directories().stream()
+                                                .noneMatch(
+                                                        each ->
+                                                                Paths.contains(
+                                                                        each.directory(), path)))
+                        .toList();
+        UnaryOperator<String> edit =
+                text -> {
+                    String xml =
+                            directories.stream()
+                                    .reduce(
+                                            withLists(text, services, helpers),
+                                            ConfigEdits::withReplicated);
+                    return learned.ports().values().stream()
+                            .map(
+                                    each ->
+                                            preparation.checker(
+                                                    Objects.requireNonNull(TcpPort.parse(each))))
+                            .reduce(preparation.addTo(xml, true), ConfigEdits::withChecker);
+                };
+        String summary =
+                "The module also runs %s.\n".formatted(String.join(", ", added))
+                        + english(
+                                Stream.of(
+                                                learned.directories().reasons(),
+                                                learned.ports().reasons(),
+                                                preparation.plan())
+                                        .flatMap(List::stream));
+        return Optional.of(
+                new Change(
+                        summary,
+                        edit,
+                        next -> ModuleServices.managed(next.user()).equals(services),
+                        true,
+                        preparation.scripts(),
+                        context.cluster().required().ownNode(),
+                        _ -> {
+                            preparation.supply(context, peer, directories, call);
+                            preparation.apply(module, call);
+                        }));
+    }
+
+    private String requirePrimary(ModuleHome module) throws IOException, CommandFailed {
+        Optional<String> peer = new StandbyFiles(context).peerOf(module);
+        if (peer.isEmpty() || !context.states().of(module.name()).state().serves()) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "this node is not the primary of a mirror " + module.name())
+                    .advise(
+                            "run the command on the primary, with the service running there. For other modules, use %s",
+                            "safekit module set-macro --set SERVICES=LIST -m " + module.name());
+        }
+        return peer.get();
+    }
+
+    private void check(LearnedServices learned, List<String> added)
+            throws IOException, CommandFailed {
+        if (learned.units().isEmpty()
+                || learned.preparation().services().stream()
+                        .anyMatch(
+                                each ->
+                                        !each.running()
+                                                || ServiceAdvice.needsOwnModule(each.name()))) {
+            throw new CommandFailed(Code.CONFLICT, "nothing was changed")
+                    .because(english(learned.directories().reasons().stream()));
+        }
+        new ChangeReview(context, call)
+                .onAllNodes(
+                        InitOperations.CHECK_HERE
+                                .arguments()
+                                .with(
+                                        InitOperations.SERVICES,
+                                        added.stream()
+                                                .filter(
+                                                        each ->
+                                                                !learned.preparation()
+                                                                        .suppliesUnit(each))
+                                                .collect(Collectors.joining(","))));
+    }
+
+    private static String english(Stream<Text> sentences) {
+        return sentences
+                .map(each -> each.english().replaceAll("\\p{Cc}", "?"))
+                .collect(Collectors.joining("\n"));
+    }
+
+    Change remove() throws IOException, CommandFailed {
+        ModuleConfig config = context.modules().requiredConfig(context.configured(call).name());
+        User user = userOf(config);
+        String name =
+                context.modules()
+                        .requiredService(call.module(), call.get(ServiceOperations.SERVICE));
+        var removed = new ArrayList<>(ResolvedService.of(Systemctl.SYSTEM, name).triggers());
+        removed.add(name);
+        List<String> services =
+                user.services().stream().filter(each -> !removed.contains(each)).toList();
+        if (services.isEmpty()) {
+            throw new CommandFailed(Code.CONFLICT, name + " is the module's only service")
+                    .advise(
+                            "to run it without SafeKit, use %s",
+                            "safekit module release -m " + call.module());
+        }
+        List<String> crontabs = Crontabs.guardedBy(List.of(name));
+        if (!crontabs.isEmpty()) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "cron jobs in %s run only where %s does"
+                                    .formatted(String.join(", ", crontabs), name))
+                    .advise(
+                            "first replace that name there with %s, on both nodes"
+                                    .formatted(services.getFirst()));
+        }
+        List<String> helpers =
+                user.words(User.HELPERS).stream().filter(services::contains).toList();
+        List<String> checkers =
+                config.checkers().stream()
+                        .map(Checker::ident)
+                        .filter(each -> User.isCheckerOf(name, each))
+                        .toList();
+        return new Change(
+                "The module no longer runs or checks %s, which stays stopped and disabled. Its directories stay replicated."
+                        .formatted(name),
+                xml ->
+                        checkers.stream()
+                                .reduce(
+                                        withLists(xml, services, helpers),
+                                        ConfigEdits::withoutChecker)
+                                .replaceFirst(
+                                        "(?m)^ *<var name=\""
+                                                + User.logVariable(name)
+                                                + "\"[^>]*/>\\R",
+                                        ""),
+                next -> ModuleServices.managed(next.user()).equals(services),
+                true);
+    }
+
+    private User userOf(ModuleConfig config) throws CommandFailed {
+        User user = config.user();
+        if (user == null || user.servicesVariable().isEmpty()) {
+            throw new CommandFailed(
+                            Code.UNSUPPORTED,
+                            "the scripts of %s run no list of services".formatted(call.module()))
+                    .advise(
+                            "release the module with %s, then protect all services together with %s",
+                            "safekit module release -m " + call.module(),
+                            "safekit init --services LIST");
+        }
+        return user;
+    }
+
+    private static String withLists(String xml, List<String> services, List<String> helpers) {
+        return FilledTemplate.with(
+                FilledTemplate.with(xml, User.SERVICES, String.join(", ", services)),
+                User.HELPERS,
+                String.join(", ", helpers));
+    }
+}

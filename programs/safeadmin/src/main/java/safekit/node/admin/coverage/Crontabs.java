@@ -1,0 +1,48 @@
+package safekit.node.admin.coverage;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import safekit.core.replication.coverage.ScheduledJobs;
+import safekit.node.admin.install.OptionalFiles;
+
+/** The crontabs of this node. */
+public final class Crontabs {
+    private static final List<String> DIRECTORIES =
+            List.of("/etc/cron.d", "/var/spool/cron", "/var/spool/cron/crontabs");
+
+    private Crontabs() {}
+
+    /** The texts by their paths. Each byte becomes one character, so that any encoding is kept. */
+    public static Map<String, String> read() throws IOException {
+        var files = new ArrayList<>(List.of(Path.of("/etc/crontab")));
+        for (String each : DIRECTORIES) {
+            files.addAll(OptionalFiles.list(Path.of(each), "[!.]*"));
+        }
+        var texts = new TreeMap<String, String>();
+        for (Path file : files) {
+            if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                texts.put(file.toString(), Files.readString(file, StandardCharsets.ISO_8859_1));
+            }
+        }
+        return texts;
+    }
+
+    /** Those with jobs that run only where one of these services does. */
+    public static List<String> guardedBy(List<String> services) throws IOException {
+        return read().entrySet().stream()
+                .filter(
+                        each ->
+                                services.stream()
+                                        .map(ScheduledJobs::guard)
+                                        .anyMatch(each.getValue()::contains))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

@@ -1,0 +1,108 @@
+package safekit.node.admin.coverage;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import safekit.core.config.init.ObservedService;
+import safekit.core.replication.coverage.UsedFiles;
+import safekit.linux.process.ControlGroup;
+import safekit.node.admin.install.OptionalFiles;
+import safekit.node.errd.ModuleServices;
+import safekit.node.errd.ResolvedService;
+import safekit.node.errd.Systemctl;
+
+/** The paths that the units of services name, and that their processes use at this moment. */
+final class ServiceFiles {
+    private static final String PROPERTIES =
+            "--property=FragmentPath,DropInPaths,EnvironmentFiles,Environment,ExecStartPre,ExecStart,WorkingDirectory";
+    private static final int PROCESSES_PER_GROUP = 4;
+    private static final int FILES_PER_PROCESS = 200;
+
+    private ServiceFiles() {}
+
+    static Set<String> of(List<String> services) throws IOException {
+        var paths = new LinkedHashSet<String>();
+        var units = new ArrayList<String>();
+        for (ResolvedService service : ModuleServices.resolve(services)) {
+            service.allUnits().forEach(unit -> units.add(unit.id()));
+            if (service.name().endsWith(".timer")) {
+                units.add(
+                        Systemctl.SYSTEM
+                                .run(
+                                        List.of(
+                                                "show",
+                                                "--property=Unit",
+                                                "--value",
+                                                "--",
+                                                service.name()))
+                                .strip());
+            }
+            for (String name :
+                    ObservedService.fileNames(service.realName().replaceFirst("\\.service$", ""))) {
+                paths.addAll(
+                        List.of(
+                                "/etc/" + name,
+                                "/etc/" + name + ".conf",
+                                "/etc/default/" + name,
+                                "/etc/sysconfig/" + name));
+            }
+        }
+        units.remove("");
+        if (!units.isEmpty()) {
+            paths.addAll(
+                    UsedFiles.pathsIn(
+                            Systemctl.SYSTEM.run(
+                                    Stream.concat(
+                                                    Stream.of("show", PROPERTIES, "--"),
+                                                    units.stream())
+                                            .toList())));
+        }
+        ControlGroup.members()
+                .forEach(
+                        (group, pids) -> {
+                            if (units.contains(group.unit())) {
+                                pids.stream()
+                                        .sorted()
+                                        .limit(PROCESSES_PER_GROUP)
+                                        .forEach(
+                                                pid ->
+                                                        paths.addAll(
+                                                                ofProcess(
+                                                                        Path.of("/proc/" + pid))));
+                            }
+                        });
+        return paths;
+    }
+
+    private static List<String> ofProcess(Path process) {
+        var text = new StringBuilder();
+        try {
+            // The paths of a container or a chroot mean other files.
+            if (Files.isSameFile(process.resolve("root"), Path.of("/"))) {
+                for (String name : List.of("cmdline", "maps")) {
+                    text.append(
+                                    new String(
+                                            Files.readAllBytes(process.resolve(name)),
+                                            StandardCharsets.UTF_8))
+                            .append('\n');
+                }
+                for (Path link :
+                        OptionalFiles.list(process.resolve("fd"), "*").stream()
+                                .limit(FILES_PER_PROCESS)
+                                .toList()) {
+                    text.append(Files.readSymbolicLink(link)).append('\n');
+                }
+            }
+        } catch (IOException | DirectoryIteratorException endedOrClosed) {
+            // What was read until then still counts.
+        }
+        return UsedFiles.pathsIn(text.toString());
+    }
+}

@@ -1,0 +1,47 @@
+package safekit.node.admin.init;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.core.config.init.TemplateParameter;
+import safekit.core.config.init.TypedAnswers;
+import safekit.core.config.module.FilledTemplate;
+import safekit.core.config.module.application.User;
+import safekit.node.admin.operation.Call;
+
+/** The options of {@code init} that would have no effect with this template or cluster. */
+record UnusedOptions(InitAnswers answers) {
+    private static final List<String> DEPENDENT =
+            List.of("node", "code", "peer", "ip", "directory", "password", "source");
+
+    /** Ignoring a service would leave a part of the application unprotected. */
+    void refuseServices() throws CommandFailed {
+        List<String> own = TypedAnswers.services(answers.template().values().value(User.REPLACES));
+        List<String> further =
+                TypedAnswers.services(answers.text("services")).stream()
+                        .filter(name -> own.stream().noneMatch(each -> each.startsWith(name)))
+                        .toList();
+        if (!further.isEmpty() && !FilledTemplate.has(answers.xml(), TemplateParameter.SERVICES)) {
+            throw new CommandFailed(Code.INVALID_ARGUMENT, "this template runs no further services")
+                    .advise(
+                            "to protect several services in one module, omit the template: %s",
+                            "safekit init --services "
+                                    + Stream.concat(own.stream(), further.stream())
+                                            .collect(Collectors.joining(",")));
+        }
+    }
+
+    /** Scripts may give the same options to every template, so these are no errors. */
+    void warn(Call call) throws CommandFailed {
+        List<String> used = answers.keys();
+        DEPENDENT.stream()
+                .filter(key -> !answers.text(key).isBlank() && !used.contains(key))
+                .forEach(
+                        key ->
+                                call.warnWithLabel(
+                                        "--%s has no effect with this template, its other answers and this cluster"
+                                                .formatted(key)));
+    }
+}
