@@ -69,6 +69,10 @@ test('an outage names the checker that caused it', async ({ page }) => {
   await verdictIs(page, /no node is primary/);
   const outage = problemsOf(page).getByRole('listitem').first();
   await expect(outage).toContainText(/checker tcp.typo fails on node1.*3 of its 3.*Consequence/);
+  await page.setViewportSize({ width: 1366, height: 850 });
+  for (const part of [outage, tile(page, node1), tile(page, node2)]) {
+    await expect(part.locator('.sk-action').first()).toBeInViewport({ ratio: 1 });
+  }
   await expect(outage.getByRole('link', { name: 'Show the log of node1' })).toBeVisible();
   await page.goto(node1.url('/monitoring', 'fr'));
   await expect(outage).toContainText(/tcp.typo.*Conséquence/);

@@ -54,6 +54,9 @@ export interface Action {
   values?: {
     id?: string;
     directory?: string;
+    /** Further directories, one on each line. */
+    more?: string;
+    source?: string;
     arbiter?: string;
     nodes?: string;
     duration?: string;

@@ -64,7 +64,9 @@ function linksFor({ action, ...step }: Schema<'Remedy'>, self: string): Offer[] 
   if (module && nodePage) return link(nodePage, modulePath(module, nodePage, node));
   const modulePage = MODULE_PAGES[operation];
   const query = action?.arguments.isolated ? '?kind=isolated' : '';
-  if (module && modulePage) return link(modulePage, modulePath(module, modulePage) + query);
+  const drill = operation === 'drill report' ? 'drillReport' : query ? 'isolatedDrill' : undefined;
+  if (module && modulePage)
+    return link(drill ?? modulePage, modulePath(module, modulePage) + query);
   if (node !== self) return undefined;
   if (operation === 'cluster config' || (operation === 'init' && !self)) {
     return link('cluster', '/configuration/cluster/config');
@@ -74,7 +76,7 @@ function linksFor({ action, ...step }: Schema<'Remedy'>, self: string): Offer[] 
 
 function actionsFor(step: Schema<'Remedy'>, self: string, view?: ModuleView): Offer[] | undefined {
   const { operation = '', module = '', arguments: given = {} } = step.action ?? {};
-  const { value, fullsync, id, nodes, node: arbiter, directory, ...unknown } = given;
+  const { value, fullsync, id, nodes, node: arbiter, directory, more, source, ...unknown } = given;
   const kind = kindOfCommand([operation, value, fullsync && 'fullsync'].filter(Boolean).join(' '));
   const node = step.node || self;
   if (operation === 'unacknowledge' && given.code) {
@@ -82,11 +84,12 @@ function actionsFor(step: Schema<'Remedy'>, self: string, view?: ModuleView): Of
   }
   // A button must do exactly what the command does.
   if (!kind || Object.keys(unknown).length > 0) return undefined;
+  if (source !== undefined && kind !== 'addDirectory') return undefined;
   if ((kind === 'addArbiter') !== (arbiter !== undefined)) return undefined;
   if (arbiter?.startsWith('s3:')) return undefined; // The command prompts for a key.
   if (ON_CONNECTED_NODE.includes(kind) ? node !== self : nodes !== undefined) return undefined;
   const on = (name: string) => ({
-    action: { kind, module, node: name, values: { id, nodes, arbiter, directory } },
+    action: { kind, module, node: name, values: { id, nodes, arbiter, directory, more, source } },
   });
   if (ON_ALL_NODES.includes(kind)) return [on('')];
   if (!step.node && view && ON_CHOSEN_NODE.includes(kind)) {

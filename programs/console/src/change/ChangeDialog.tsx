@@ -36,8 +36,9 @@ export function ChangeDialog({ action, onClose }: Props) {
   const id = useId();
   const view = useModule(module);
   const node = receiverOf(action, view);
-  const [typed, setTyped] = useState(action.values?.directory ?? '');
-  const [chosen, setChosen] = useState<string>();
+  const { directory = '', more, source } = action.values ?? {};
+  const [typed, setTyped] = useState([directory, ...(more?.split('\n') ?? [])].join(', '));
+  const [chosen, setChosen] = useState(source);
   const [checked, setChecked] = useState<{ command: string; plan: Plan }>();
   const [conflicts, setConflicts] = useState<Conflict[]>([]);
   const choices =

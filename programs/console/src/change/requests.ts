@@ -7,7 +7,7 @@ import { commandLine } from '../ui/Command';
 export interface Change {
   kind: ChangeKind;
   module: string;
-  /** The new address or directory. */
+  /** The new address or directories. */
   value: string;
   /** The address to replace, or the node whose files are kept. */
   choice?: string;
@@ -30,11 +30,14 @@ export function conflictsOf(error: unknown): Conflict[] {
   );
 }
 
+const directoriesIn = (list: string) => list.split(/\s*,\s*(?=\/)/);
+
 /** Answers a dry run with the plan, and otherwise with a job. */
 export function post(change: Change, node: string, dryRun: boolean) {
   const { kind, module, value, choice, conflicts } = change;
   const files = (wanted: Conflict['resolution']) =>
     conflicts.filter((each) => each.resolution === wanted).map((each) => each.file);
+  const [directory = '', ...more] = directoriesIn(value);
   const client = api(via(node));
   const params = { path: { module } };
   const mode = { dryRun, yes: !dryRun };
@@ -47,7 +50,7 @@ export function post(change: Change, node: string, dryRun: boolean) {
     case 'addDirectory':
       return client.POST('/modules/{module}/add-directory', {
         params,
-        body: { ...mode, directory: value, source: choice },
+        body: { ...mode, directory, more, source: choice },
       });
     case 'applyEdits':
       return client.POST('/modules/{module}/apply', { params, body: mode });
@@ -68,7 +71,7 @@ export function post(change: Change, node: string, dryRun: boolean) {
 export function commandOf({ kind, module, value, choice, conflicts }: Change): string {
   const words = {
     setVip: ['set-vip', value || 'ADDRESS'],
-    addDirectory: ['add-directory', value || 'DIRECTORY'],
+    addDirectory: ['add-directory', ...directoriesIn(value || 'DIRECTORY')],
     applyEdits: ['apply'],
     update: ['update'],
     undoUpdate: ['update', '--undo'],

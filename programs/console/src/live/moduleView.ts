@@ -100,7 +100,11 @@ export function moduleView(
       (each) => each.module === module && each.code === 'APPLICATION_FAILING',
     ),
     unreplicated: status.matters
-      .filter((each) => each.module === module && each.code === 'DATA_NOT_REPLICATED')
+      .filter(
+        (each) =>
+          each.module === module &&
+          (each.code === 'DATA_NOT_REPLICATED' || each.code === 'STANDBY_DIFFERS'),
+      )
       .map((each) => each.item),
     hasFailedStart: failedStarts(module, status).length > 0,
     staleSince: live.staleSince,

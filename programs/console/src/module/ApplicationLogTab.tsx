@@ -7,7 +7,7 @@ import { useHasRole } from '../session/role';
 import { Output } from '../ui/Output';
 import { FromNode } from './FromNode';
 import { NodeDown } from './NodeCards';
-import { useTab } from './tab';
+import { useTab, useUrlState } from './tab';
 
 const LINES = 200;
 
@@ -15,10 +15,11 @@ export function ApplicationLogTab() {
   const { t } = useTranslation('module');
   const { module, node } = useTab();
   const isAdmin = useHasRole('ADMIN');
-  const params = { path: { module }, query: { count: LINES } };
+  const service = useUrlState()[0].get('service') ?? undefined;
+  const params = { path: { module }, query: { count: LINES, service } };
   const query = useLiveQuery(
     {
-      queryKey: ['application log', module, node.name],
+      queryKey: ['application log', module, node.name, service],
       queryFn: () => result(api(node.name).GET('/modules/{module}/log/application', { params })),
       enabled: isAdmin && !node.isDown,
       gcTime: 0,
@@ -32,7 +33,11 @@ export function ApplicationLogTab() {
       <NodeDown node={node}>{t('application.nodeDown')}</NodeDown>
       <div className="sk-module-row">
         <p className="sk-module-grow">
-          {t('application.about', { lines: LINES, node: node.name })}
+          {t(service ? 'application.aboutService' : 'application.about', {
+            service,
+            lines: LINES,
+            node: node.name,
+          })}
         </p>
         <Button
           variant="secondary"

@@ -7,6 +7,7 @@ import type { Schema } from '../api/types';
 import { own } from '../live/cluster';
 import { useLiveQuery, useStatus } from '../live/hooks';
 import { Protection } from '../monitoring/Protection';
+import { formatBytes } from '../ui/format';
 import { Fact, Facts } from './Fact';
 import { FromNode } from './FromNode';
 import { NodeDown } from './NodeCards';
@@ -45,6 +46,7 @@ export function InformationTab() {
           </Section>
         )}
       </FromNode>
+      {!node.isDown && <Usage node={node.name} />}
       <FromNode node={source} query={layout}>
         {({ lans, modules }) => (
           <>
@@ -64,6 +66,32 @@ export function InformationTab() {
         )}
       </FromNode>
     </>
+  );
+}
+
+/** Shows nothing for a node whose version has no such figures. */
+function Usage({ node }: { node: string }) {
+  const { t } = useTranslation('module');
+  const { data } = useQuery({
+    queryKey: ['usage of', node],
+    queryFn: () => result(api(node).GET('/usage')),
+    refetchInterval: 10_000,
+  });
+  if (!data) return null;
+  const available = (free: number, total: number) =>
+    t('usage.available', { free: formatBytes(free), total: formatBytes(total) });
+  return (
+    <Section title={t('usage.title')}>
+      <Fact term={t('usage.cpu')}>
+        {t('usage.load', { percent: data.loadPercent, count: data.cpus })}
+      </Fact>
+      <Fact term={t('usage.memory')}>{available(data.availableMemoryBytes, data.memoryBytes)}</Fact>
+      {data.disks.map(({ mountPoint, bytes, availableBytes }) => (
+        <Fact key={mountPoint} term={t('usage.disk', { mountPoint })}>
+          {available(availableBytes, bytes)}
+        </Fact>
+      ))}
+    </Section>
   );
 }
 

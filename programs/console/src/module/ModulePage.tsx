@@ -18,6 +18,7 @@ const MODES = ['mirror', 'farm', 'light'] as const;
 const HELP: Record<Tab, string> = {
   logs: 'messages',
   application: 'repair#the-applications-log',
+  services: 'web-application',
   resources: 'checkers',
   replication: 'replication',
   information: 'cluster',
@@ -100,6 +101,11 @@ function Frame({ module, view, tab }: { module: string; view?: ModuleView; tab: 
   );
 }
 
+/** On a phone, the tabs scroll sideways. */
+function center(link: HTMLElement | null) {
+  link?.parentElement?.scrollTo({ left: link.offsetLeft - (innerWidth - link.offsetWidth) / 2 });
+}
+
 function TabLinks({ module, mode, node, current }: TabContext & { current: Tab }) {
   const { t } = useTranslation('module');
   const hasData = mode === 'mirror';
@@ -116,6 +122,7 @@ function TabLinks({ module, mode, node, current }: TabContext & { current: Tab }
           key={tab}
           to={tabPath(module, node.name, tab)}
           aria-current={tab === current ? 'page' : undefined}
+          ref={tab === current ? center : undefined}
         >
           {t(`tabs.${tab}`)}
         </Link>

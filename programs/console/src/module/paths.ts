@@ -2,6 +2,7 @@ import { modulePath } from '../actions/offers';
 
 export const NODE_TABS = [
   'logs',
+  'services',
   'application',
   'resources',
   'replication',

@@ -17,6 +17,10 @@ export const moduleRoute: RouteObject = {
       lazy: { Component: async () => (await import('./ApplicationLogTab')).ApplicationLogTab },
     },
     {
+      path: 'nodes/:node/services',
+      lazy: { Component: async () => (await import('./ServicesTab')).ServicesTab },
+    },
+    {
       path: 'nodes/:node/resources',
       lazy: { Component: async () => (await import('./resources/ResourcesTab')).ResourcesTab },
     },

@@ -27,10 +27,12 @@ import {
   initRequest,
   type Question,
   questionsRequest,
+  withAnswer,
   withProposals,
 } from './answers';
 import type { Template } from './InstallDialog';
 import { baseName } from './installed';
+import { ItemList } from './ItemList';
 
 interface Props {
   template: Template;
@@ -61,12 +63,14 @@ export function SetupDialog({ template, connected, onSwitch, onCreated, onClose 
   const isCurrent = query.isSuccess && !query.isPlaceholderData && settled === typed;
   const isComplete = questions.every((each) => each.use !== 'REQUIRED' || valueOf(each).trim());
   const advanced = questions.filter(({ use }) => use === 'ADVANCED');
+  const hasLists = questions.some(({ key }) => key === 'ports');
   const field = (question: Question) => (
     <Field
       key={question.key}
       question={question}
       value={valueOf(question)}
-      onChange={(value) => setTyped({ ...typed, [question.key]: value })}
+      hasLists={hasLists}
+      onChange={(value) => setTyped(withAnswer(typed, question.key, value, hasLists))}
     >
       {better && question.key === 'services' && (
         <Button variant="link" isInline onClick={() => onSwitch(better)}>
@@ -106,6 +110,7 @@ export function SetupDialog({ template, connected, onSwitch, onCreated, onClose 
 }
 
 interface FieldProps {
+  hasLists: boolean;
   question: Question;
   value: string;
   onChange: (value: string) => void;
@@ -114,15 +119,36 @@ interface FieldProps {
 
 function Field(props: FieldProps) {
   const { t } = useTranslation('modules');
-  const { key, text, use, reasons } = props.question;
+  const { key, text, use, items } = props.question;
+  const reasons = props.question.reasons.filter(
+    (each) => !items.some(({ reason }) => reason === each),
+  );
   const choices = key === 'commit' ? ['write', 'sync'] : props.question.choices;
   const id = useId();
-  if (key === 'drill') {
+  const help = reasons.length > 0 && (
+    <FormHelperText>
+      <HelperText id={`${id}-reasons`}>
+        {reasons.map((each) => (
+          <HelperTextItem key={each}>{each}</HelperTextItem>
+        ))}
+      </HelperText>
+    </FormHelperText>
+  );
+  if (props.hasLists && (key === 'services' || key === 'directory')) {
+    return (
+      <ItemList kind={key} items={items} value={props.value} onChange={props.onChange}>
+        {help}
+        {props.children}
+      </ItemList>
+    );
+  }
+  if (key === 'drill' || key === 'prepare') {
     return (
       <Checkbox
         id={id}
-        label={t('setup.drill')}
-        description={[t('setup.drillHelp'), ...reasons].join(' ')}
+        label={t(`setup.${key}`)}
+        description={key === 'drill' && t('setup.drillHelp')}
+        body={help}
         isChecked={props.value === 'yes'}
         onChange={(_, isChecked) => props.onChange(isChecked ? 'yes' : 'no')}
       />
@@ -152,15 +178,7 @@ function Field(props: FieldProps) {
           autoComplete={key === 'password' ? 'new-password' : 'off'}
         />
       )}
-      {reasons.length > 0 && (
-        <FormHelperText>
-          <HelperText id={`${id}-reasons`}>
-            {reasons.map((each) => (
-              <HelperTextItem key={each}>{each}</HelperTextItem>
-            ))}
-          </HelperText>
-        </FormHelperText>
-      )}
+      {help}
       {props.children}
     </FormGroup>
   );

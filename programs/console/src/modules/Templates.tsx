@@ -27,11 +27,12 @@ import { SetupDialog } from './SetupDialog';
 import { SetupResult } from './SetupResult';
 import { refreshModules } from './useInstalled';
 
-const CATEGORIES = ['generic', 'published', 'backup', 'other', 'demo'] as const;
+const CATEGORIES = ['generic', 'published', 'cloud', 'backup', 'other', 'demo'] as const;
 const ANY_SERVICE = 'generic/mirror.safe';
 const MODES = ['mirror', 'farm', 'light'] as const;
 
-function categoryOf({ category }: Template) {
+function categoryOf({ category, name }: Template) {
+  if (/^published\/(aws|azure|gcp|hetzner)\.safe$/.test(name)) return 'cloud';
   return CATEGORIES.find((each) => each === category) ?? 'other';
 }
 

@@ -16,13 +16,29 @@ function settingsOf(answers: Answers): string[] {
 
 /** The answers on which questions and defaults can depend. */
 export function questionsRequest(template: string, answers: Answers) {
-  const { ip, directory, services } = answers;
+  const { ip, directory, services, peer } = answers;
   return {
     template,
     services,
+    peer,
     directory: directory ? [directory] : undefined,
     set: [...settingsOf(answers), ...(ip ? [`VIRTUAL_IP=${ip}`] : [])],
   };
+}
+
+/** Other services have other proposals, which an earlier choice must not hide. */
+export function withAnswer(
+  answers: Answers,
+  key: string,
+  value: string,
+  proposes: boolean,
+): Answers {
+  const all = { ...answers, [key]: value };
+  if (key === 'services' && proposes) {
+    delete all.directory;
+    delete all.ports;
+  }
+  return all;
 }
 
 /** Leaves out the answers to questions that no longer apply. */
@@ -44,7 +60,12 @@ export function withProposals(answers: Answers, questions: Question[]): Answers 
 export function initRequest(template: string, answers: Answers) {
   const { module, node, code, peer, arbiter, ip, password, commit, ports, url, drill } = answers;
   const options = { module, node, code, peer, arbiter, ip, password, commit, ports, url, drill };
-  return { ...questionsRequest(template, answers), ...options, set: settingsOf(answers) };
+  return {
+    ...questionsRequest(template, answers),
+    ...options,
+    prepare: answers.prepare,
+    set: settingsOf(answers),
+  };
 }
 
 export function initCommand(template: string, answers: Answers): string {

@@ -34,13 +34,15 @@ function Cluster({ status, isStale }: { status: Schema<'ClusterStatus'>; isStale
   const modules = useModules();
   const layout = useQuery({ ...layoutQuery, staleTime: Infinity });
   if (!modules) return <Loading />;
+  const problems = <Problems matters={status.matters} isStale={isStale} />;
   return (
     <>
       <VerdictPanel status={status} modules={modules} />
-      <Problems matters={status.matters} isStale={isStale} />
+      {status.level !== 'well' && problems}
       {layout.error && !isStale && <ErrorAlert error={layout.error} onRetry={layout.refetch} />}
       {status.matters.some(isAboutSetup) && <Setup missing={status.node ? 'modules' : 'cluster'} />}
       {modules.length > 0 && <ModuleList modules={modules} />}
+      {status.level === 'well' && problems}
     </>
   );
 }

@@ -38,7 +38,7 @@ export function NodeTile(props: Props) {
   const { t } = useTranslation('monitoring');
   const { view, target } = props;
   const { node } = target;
-  const pages = (['logs', 'resources', 'replication'] as const).filter(
+  const pages = (['logs', 'services', 'resources', 'replication'] as const).filter(
     (page) => page !== 'replication' || view.layout?.replication,
   );
   return (
@@ -59,6 +59,7 @@ export function NodeTile(props: Props) {
           <UnreachableLabel isStale={view.staleSince !== undefined} />
         )}
       </div>
+      <NodeControls {...props} />
       <dl className="sk-node__facts">
         <Age {...props} />
         {!target.isReachable && target.state && (
@@ -73,7 +74,6 @@ export function NodeTile(props: Props) {
           </Link>
         ))}
       </div>
-      <NodeControls {...props} />
     </div>
   );
 }
@@ -158,6 +158,11 @@ function Checkers(props: Props) {
   const { t } = useTranslation('monitoring');
   const checkers = checkersOf(props.target);
   if (checkers.length === 0) return null;
+  // The other checkers have names that the administrator has chosen.
+  const label = (name: string) => {
+    const [, kind, id] = /^(intf|ip|proc)\.(.*)/.exec(name) ?? [];
+    return kind === 'intf' || kind === 'ip' ? t(`node.${kind}`, { id }) : (id ?? name);
+  };
   return (
     <Fact term={t('node.checkers')}>
       <div className="sk-checkers">
@@ -168,7 +173,7 @@ function Checkers(props: Props) {
             variant={isUp ? 'outline' : 'filled'}
             status={isStale(props) ? undefined : isUp ? 'success' : 'danger'}
           >
-            {isUp ? name : t('node.checkerDown', { name })}
+            {isUp ? label(name) : t('node.checkerDown', { name: label(name) })}
           </Label>
         ))}
       </div>

@@ -89,13 +89,14 @@ function Details({ matter, group, isStale }: { matter: Matter; group: Group; isS
   return (
     <>
       {matter.cause && <p>{matter.cause}</p>}
+      {matter.steps.length > 0 && !isStale && <Remedies steps={matter.steps} />}
       <Diagnostics text={matter.diagnostics} />
       <div className="sk-subtle">
         <ProblemCode code={matter.code} manual={matter.manual} /> {t('problems.since')}{' '}
         <Time at={matter.since} />
         {isWarning && !matter.expected && !isStale && <Acknowledge warning={matter} />}
       </div>
-      {matter.steps.length > 0 && !isStale && <Remedies steps={matter.steps} />}
+
       {group.notes
         .filter(({ item }) => item === matter.id)
         .map((note) => (

@@ -10,6 +10,7 @@ import { formatBytes } from '../../ui/format';
 import { Output } from '../../ui/Output';
 import { Time } from '../../ui/Time';
 import { FromNode } from '../FromNode';
+import { Origin } from '../Origin';
 import { SidePanel } from '../SidePanel';
 import { useTab } from '../tab';
 import { ALL_LEVELS, type LogLine, scriptStartOf, verboseRun } from './log';
@@ -56,7 +57,7 @@ function Entries({ lines }: { lines: LogLine[] }) {
       {lines.map(({ id, time, origin, text }) => (
         <li key={id} className="sk-log-text">
           <small>
-            <Time at={time} milliseconds /> · {origin}
+            <Time at={time} milliseconds /> · <Origin name={origin} />
           </small>
           {text}
         </li>

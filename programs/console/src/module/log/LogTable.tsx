@@ -4,6 +4,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Time } from '../../ui/Time';
 import { DataTable } from '../DataTable';
+import { Origin } from '../Origin';
 import { type LogLine, SCRIPT_FAILURES } from './log';
 
 const COLORS = {
@@ -43,7 +44,9 @@ export function LogTable({ lines, selected, onSelect }: Props) {
                 <Time at={time} />
               </Button>
             </Td>
-            <Td modifier="nowrap">{origin}</Td>
+            <Td modifier="nowrap">
+              <Origin name={origin} />
+            </Td>
             <Td modifier="nowrap">
               <Label
                 isCompact

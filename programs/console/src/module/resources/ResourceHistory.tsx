@@ -5,6 +5,7 @@ import { api, result } from '../../api/client';
 import { useLiveQuery } from '../../live/hooks';
 import { Time } from '../../ui/Time';
 import { FromNode } from '../FromNode';
+import { Origin } from '../Origin';
 import { SidePanel } from '../SidePanel';
 import { useTab } from '../tab';
 import { ResourceValue } from './ResourceValue';
@@ -46,7 +47,7 @@ export function ResourceHistory({ resource, onClose }: { resource: string; onClo
               {values.map(({ id, time, value, origin }) => (
                 <li key={id}>
                   <small>
-                    <Time at={time} /> · {origin}
+                    <Time at={time} /> · <Origin name={origin} />
                   </small>
                   <ResourceValue name={resource} value={value} isPast />
                 </li>

@@ -1,6 +1,7 @@
 import { Label } from '@patternfly/react-core';
+import { useTranslation } from 'react-i18next';
 import { StateLabel } from '../../ui/StateLabel';
-import { toneOf } from './resources';
+import { FAULTS, toneOf } from './resources';
 
 interface Props {
   name: string;
@@ -11,6 +12,7 @@ interface Props {
 
 /** A value as failover rules and scripts see it. */
 export function ResourceValue({ name, value, isStale, isPast }: Props) {
+  const { t } = useTranslation('module');
   if (name === 'state.local' || name === 'state.remote') {
     return <StateLabel state={value} isStale={isStale} isPast={isPast} />;
   }
@@ -18,7 +20,11 @@ export function ResourceValue({ name, value, isStale, isPast }: Props) {
   if (!tone) return <span className={isStale ? 'sk-subtle' : undefined}>{value}</span>;
   return (
     <Label status={tone} variant="outline">
-      {value}
+      {FAULTS.includes(name) ? (
+        <span title={value}>{t(tone === 'danger' ? 'resources.yes' : 'resources.no')}</span>
+      ) : (
+        value
+      )}
     </Label>
   );
 }

@@ -89,9 +89,12 @@ export function kindOf(name: string): Kind {
   return { category, id, view: category === 'rfs' ? 'replication' : 'all', label: 'other' };
 }
 
-/** Whether a value is good or bad news. For some resources, "up" is the bad one. */
+/** The resources for which "up" is bad news. */
+export const FAULTS = ['rfs.degraded', 'rfs.reintegre_failed', 'heart.maxloop'];
+
+/** Whether a value is good or bad news. */
 export function toneOf(name: string, value: string): 'success' | 'danger' | undefined {
-  if (['rfs.degraded', 'rfs.reintegre_failed', 'heart.maxloop'].includes(name)) {
+  if (FAULTS.includes(name)) {
     if (value === 'up' || value === 'true') return 'danger';
     return value === 'down' || value === 'false' ? 'success' : undefined;
   }
