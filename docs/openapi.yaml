@@ -563,6 +563,24 @@ paths:
                 $ref: '#/components/schemas/LogExcerpt'
         default:
           $ref: '#/components/responses/Problem'
+  /usage:
+    get:
+      operationId: getUsage
+      tags:
+      - monitoring
+      summary: Show the load, memory and disk space of this node
+      x-role: Monitor
+      x-operation: usage
+      x-command: safekit usage
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NodeUsage'
+        default:
+          $ref: '#/components/responses/Problem'
   /modules/{module}/log/application:
     get:
       operationId: getModuleLogApplication
@@ -589,6 +607,11 @@ paths:
           format: int32
           minimum: 0
           default: 50
+      - name: service
+        in: query
+        description: Only the logs of this service
+        schema:
+          type: string
       responses:
         '200':
           description: The result
@@ -2180,7 +2203,7 @@ paths:
       tags:
       - control
       summary: 'Switch over: exchange the roles of primary and secondary'
-      description: Run it on either node of a mirror while they are PRIM Ready and SECOND Ready. The command returns when the module has accepted it.
+      description: Run it on either node of a mirror while they are PRIM Ready and SECOND Ready. The command returns when the module has accepted it; on a terminal, it shows the outcome first.
       x-role: Control
       x-operation: swap
       x-command: safekit swap -m AM
@@ -4280,6 +4303,9 @@ paths:
                 drill:
                   type: string
                   description: 'Yes: run an isolated drill every night at 03:30; by default no'
+                prepare:
+                  type: string
+                  description: 'Yes: use the templates of the services, copy missing files and accounts, and run jobs only on the primary; by default yes, unless --directory is given'
                 set:
                   type: array
                   items:
@@ -4366,6 +4392,11 @@ paths:
         schema:
           type: string
           default: mirror.safe
+      - name: peer
+        in: query
+        description: The other node of a mirror, in a cluster of more than two
+        schema:
+          type: string
       - name: services
         in: query
         description: The systemd services of the application; without --directory, init proposes their directories and ports
@@ -4408,6 +4439,9 @@ paths:
                 template:
                   type: string
                   default: mirror.safe
+                peer:
+                  type: string
+                  description: The other node of a mirror, in a cluster of more than two
                 directory:
                   type: array
                   items:
@@ -4510,6 +4544,11 @@ paths:
       - name: drill
         in: query
         description: 'Yes: run an isolated drill every night at 03:30; by default no'
+        schema:
+          type: string
+      - name: prepare
+        in: query
+        description: 'Yes: use the templates of the services, copy missing files and accounts, and run jobs only on the primary; by default yes, unless --directory is given'
         schema:
           type: string
       - name: set
@@ -5653,6 +5692,11 @@ paths:
                   description: An absolute path that exists on at least one node
                   examples:
                   - example
+                more:
+                  type: array
+                  items:
+                    type: string
+                  description: Further directories, which need no further restart
                 source:
                   type: string
                   description: The node whose files are kept, if both have files in an added directory
@@ -5689,6 +5733,361 @@ paths:
                       result:
                         $ref: '#/components/schemas/ChangePlan'
                 - $ref: '#/components/schemas/ChangePlan'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/add-service:
+    post:
+      operationId: postModuleAddService
+      tags:
+      - modules
+      summary: Add a running service to a mirror, with its directories and checks
+      description: Run it on the primary. It looks at the service as init does, then proceeds like module apply.
+      x-role: Admin
+      x-operation: module add-service
+      x-command: safekit module add-service -m AM SERVICE
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                service:
+                  type: string
+                  description: The name of a systemd service
+                  examples:
+                  - example
+                force:
+                  type: boolean
+                  description: Only warn of a change that is likely to cause an outage
+                seconds:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  default: 300
+                  description: Roll back if the application does not work after this time
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Carry out the plan without being asked
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              required:
+              - service
+              additionalProperties: false
+            example:
+              service: example
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/ChangePlan'
+                - $ref: '#/components/schemas/ChangePlan'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/remove-service:
+    post:
+      operationId: postModuleRemoveService
+      tags:
+      - modules
+      summary: Remove a service and its checks from a module
+      description: The service is stopped, and its directories stay replicated. The command proceeds like module apply.
+      x-role: Admin
+      x-operation: module remove-service
+      x-command: safekit module remove-service -m AM SERVICE
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                service:
+                  type: string
+                  description: The name of a systemd service
+                  examples:
+                  - example
+                force:
+                  type: boolean
+                  description: Only warn of a change that is likely to cause an outage
+                seconds:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  default: 300
+                  description: Roll back if the application does not work after this time
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Carry out the plan without being asked
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              required:
+              - service
+              additionalProperties: false
+            example:
+              service: example
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/ChangePlan'
+                - $ref: '#/components/schemas/ChangePlan'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/services:
+    get:
+      operationId: getModuleServices
+      tags:
+      - modules
+      summary: Show the state, checks and restarts of each service on this node
+      x-role: Monitor
+      x-operation: service list
+      x-command: safekit service list -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceList'
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/services/restart:
+    post:
+      operationId: postModuleServicesRestart
+      tags:
+      - modules
+      summary: Restart one service of a module
+      description: The module stays ready. systemd also restarts the units that require this one.
+      x-role: Control
+      x-operation: service restart
+      x-command: safekit service restart -m AM SERVICE
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                service:
+                  type: string
+                  description: The name of a systemd service
+                  examples:
+                  - example
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              required:
+              - service
+              additionalProperties: false
+            example:
+              service: example
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/copy-files:
+    post:
+      operationId: postModuleCopyFiles
+      tags:
+      - modules
+      summary: Copy files that cannot be replicated to the other node of a mirror
+      description: The files that it replaces are saved in SAFEVAR/replaced-files on that node. It refuses host keys and other files that belong to a node.
+      x-role: Admin
+      x-operation: module copy-files
+      x-command: safekit module copy-files -m AM FILE...
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                files:
+                  type: array
+                  items:
+                    type: string
+                  description: Absolute paths on this node
+                  examples:
+                  - - example
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              required:
+              - files
+              additionalProperties: false
+            example:
+              files:
+              - example
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
         '202':
           description: The job has started
           content:
@@ -9870,6 +10269,14 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/StandbyStart'
+        virtualIps:
+          type: object
+          additionalProperties:
+            type: array
+            items:
+              type: string
+        services:
+          $ref: '#/components/schemas/ServiceList'
       required:
       - level
       - exit
@@ -10245,6 +10652,25 @@ components:
       - children
       - attributes
       - description
+    DataSummary:
+      type: object
+      properties:
+        files:
+          type: integer
+          format: int64
+        bytes:
+          type: integer
+          format: int64
+        newestChange:
+          type: integer
+          format: int64
+        complete:
+          type: boolean
+      required:
+      - files
+      - bytes
+      - newestChange
+      - complete
     Done:
       type: object
       properties: {}
@@ -11348,6 +11774,46 @@ components:
       - outcome
       - message
       - addresses
+    NodeUsage:
+      type: object
+      properties:
+        cpus:
+          type: integer
+          format: int32
+        loadPercent:
+          type: integer
+          format: int64
+        memoryBytes:
+          type: integer
+          format: int64
+        availableMemoryBytes:
+          type: integer
+          format: int64
+        disks:
+          type: array
+          items:
+            $ref: '#/components/schemas/NodeUsageDisk'
+      required:
+      - cpus
+      - loadPercent
+      - memoryBytes
+      - availableMemoryBytes
+      - disks
+    NodeUsageDisk:
+      type: object
+      properties:
+        mountPoint:
+          type: string
+        bytes:
+          type: integer
+          format: int64
+        availableBytes:
+          type: integer
+          format: int64
+      required:
+      - mountPoint
+      - bytes
+      - availableBytes
     NotificationStatus:
       type: object
       properties:
@@ -11716,6 +12182,10 @@ components:
           type: array
           items:
             type: string
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/QuestionItem'
       required:
       - key
       - text
@@ -11723,6 +12193,19 @@ components:
       - choices
       - use
       - reasons
+      - items
+    QuestionItem:
+      type: object
+      properties:
+        value:
+          type: string
+        reason:
+          type: string
+        size:
+          $ref: '#/components/schemas/DataSummary'
+      required:
+      - value
+      - reason
     ReachedState:
       type: object
       properties:
@@ -11944,6 +12427,46 @@ components:
       - size
       - truncated
       - text
+    ServiceList:
+      type: object
+      properties:
+        module:
+          type: string
+        node:
+          type: string
+        services:
+          type: array
+          items:
+            $ref: '#/components/schemas/ServiceListService'
+      required:
+      - module
+      - node
+      - services
+    ServiceListService:
+      type: object
+      properties:
+        name:
+          type: string
+        running:
+          type: boolean
+        state:
+          type: string
+        helper:
+          type: boolean
+        checks:
+          type: object
+          additionalProperties:
+            type: string
+        restarts:
+          type: integer
+          format: int32
+      required:
+      - name
+      - running
+      - state
+      - helper
+      - checks
+      - restarts
     SessionInfo:
       type: object
       properties:

@@ -87,6 +87,10 @@ wiki_changes() {
     expect '"custom.mariadb":"up"},"restarts":0.*"apache2"[^}]*},"restarts":1' on node1 safekit service list -m wiki -o json
     [ "$database" = "$(main_pid mariadb)" ] || fail "the database was restarted too"
 
+    wiki_differs
+    wiki_services
+}
+wiki_differs() {
     step "files that only PHP names are reported, and fail the drill"
     on node1 mkdir /opt/branding /srv/theme
     put node1 /etc/wiki-name <<<Intranet
@@ -94,7 +98,7 @@ wiki_changes() {
     printf '%s\n' '$wgSitename = trim(@file_get_contents("/etc" . DIRECTORY_SEPARATOR . "wiki-name"));' \
         '@file_get_contents("/opt/branding/logo"); @file_get_contents("/srv/theme/colors");' |
         on node1 sh -c 'cat >>/etc/mediawiki/LocalSettings.php'
-    await says 'Main Page - Intranet' fetch wiki $wiki_url/index.php/Main_Page
+    await says '<title>Intranet' fetch wiki $wiki_url/index.php/Main_Page
     expect 'ISOLATED_DRILL_FAILED.*Intranet' drill_of wiki
     await_slowly 800 says 'copy-files /etc/wiki-name' status_of wiki
     status_of wiki | grep -oP 'safekit module (copy-files|add-directory)[^"]*' | sort -ru | sed '/add-dir/s/$/ --yes/' >"$work/advice"
@@ -102,7 +106,8 @@ wiki_changes() {
     expect '^blue blue $' on node2 cat /opt/branding/logo /srv/theme/colors
     expect '"outcome":"PASSED","steps"' drill_of wiki
     expect INVALID_ARGUMENT on node1 safekit module copy-files /etc/ssh/ssh_host_ed25519_key -m wiki -o json
-
+}
+wiki_services() {
     step "a service is added and removed"
     both systemctl enable --now redis-server
     expect OK on node1 redis-cli set greeting hello

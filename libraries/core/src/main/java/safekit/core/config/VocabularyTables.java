@@ -130,6 +130,7 @@ final class VocabularyTables {
             safe/service/rfs/flow/server|||yes|syntax before SafeKit 7.2: addresses instead of `name`
             safe/service/rfs/flow/server@addr|an IP address or a name|required|yes|address of a cluster node
             safe/service/rfs/replicated|||no|one for each directory; at least one is required
+            safe/service/rfs/replicated@commit|`write`, `sync`||no|the commit mode of this directory, if it differs from that of `<rfs>`
             safe/service/rfs/replicated@dir|an absolute path, starting with /|required|no|the same path on both nodes; create it before you apply the configuration
             safe/service/rfs/replicated@dirsync|`on`, `off`|off|no|in an image, creating, renaming or deleting a file returns only when the secondary has that change. Without an image, use `commit="write"` for that
             safe/service/rfs/replicated@image|a size from 64M to 15T, such as 20G||no|stores the files in an ext4 image of this initial size, which is much faster for small files
