@@ -229,6 +229,13 @@ public final class Scripts {
         return problems;
     }
 
+    /** Those of the running start script; none without cgroups. Any thread may call it. */
+    public List<Long> processesOfStart() throws IOException {
+        return starting == null || group == null
+                ? List.of()
+                : ControlGroup.members().getOrDefault(group, List.of());
+    }
+
     private Path waitingFile() {
         return home.userVar().resolve("waiting");
     }

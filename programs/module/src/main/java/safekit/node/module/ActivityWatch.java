@@ -143,6 +143,8 @@ final class ActivityWatch implements AutoCloseable {
                 new PeriodicTask("application activity", INTERVAL, this::sample);
         private ApplicationLog.@Nullable Mark mark;
         private int samples;
+        private long scriptCpuMillis;
+        private long scriptIoBytes;
 
         Sampler(List<MonitoredProcess> monitored) {
             this.monitored = monitored;
@@ -157,6 +159,9 @@ final class ActivityWatch implements AutoCloseable {
                     found.add(ServerSample.of(each, table));
                 }
                 deliver(() -> sampled(found));
+                if (scriptWorks()) {
+                    deliver(ActivityWatch.this::excuse);
+                }
             } catch (IOException e) {
                 deliver(
                         () ->
@@ -176,6 +181,21 @@ final class ActivityWatch implements AutoCloseable {
                 String logged = log.errorsSince(since);
                 deliver(() -> errors = logged.isEmpty() ? errors : logged);
             }
+        }
+
+        /** A start script may repair or migrate the data before it starts a server. */
+        private boolean scriptWorks() throws IOException {
+            List<ProcessActivity> all =
+                    parts.scripts().processesOfStart().stream()
+                            .map(pid -> ProcessActivity.of(pid.intValue()))
+                            .toList();
+            long cpu = all.stream().mapToLong(ProcessActivity::cpuMillis).sum();
+            long io = all.stream().mapToLong(ProcessActivity::ioBytes).sum();
+            boolean works =
+                    cpu - scriptCpuMillis >= MIN_CPU_MILLIS || io - scriptIoBytes >= MIN_IO_BYTES;
+            scriptCpuMillis = cpu;
+            scriptIoBytes = io;
+            return works;
         }
 
         private void deliver(Runnable result) {

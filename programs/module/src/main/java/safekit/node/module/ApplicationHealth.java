@@ -46,6 +46,7 @@ final class ApplicationHealth implements AutoCloseable {
 
     private boolean stopping;
     private boolean onTrial;
+    private boolean startAborted;
     private long probedAt;
     private int cutOffStarts;
 
@@ -158,6 +159,10 @@ final class ApplicationHealth implements AutoCloseable {
                 parts.config().service().startTimeout(), onTrial, cutOffStarts);
     }
 
+    void startAborted() {
+        startAborted = true;
+    }
+
     boolean isStarting() {
         return parts.windows().running().equals("start_" + parts.application());
     }
@@ -228,7 +233,8 @@ final class ApplicationHealth implements AutoCloseable {
 
     /** The checkers that are down now will be waiting for a start. */
     void restarted() {
-        if (hasFailedTrial()) {
+        if (startAborted || hasFailedTrial()) {
+            startAborted = false;
             cutOffStarts++;
         } else if (diagnoses.containsValue(Diagnosis.HUNG)
                 || diagnoses.containsValue(Diagnosis.FAILED)) {

@@ -201,6 +201,7 @@ final class ApplicationRecovery {
                 failedScript,
                 new ModuleCommand(Command.restart, false, "called by " + failedScript, true, ""),
                 null);
+        parts.health().startAborted();
         parts.scripts().kill();
     }
 
