@@ -16,11 +16,12 @@ function settingsOf(answers: Answers): string[] {
 
 /** The answers on which questions and defaults can depend. */
 export function questionsRequest(template: string, answers: Answers) {
-  const { ip, directory, services, peer } = answers;
+  const { ip, directory, services, peer, prepare } = answers;
   return {
     template,
     services,
     peer,
+    prepare,
     directory: directory ? [directory] : undefined,
     set: [...settingsOf(answers), ...(ip ? [`VIRTUAL_IP=${ip}`] : [])],
   };
@@ -63,7 +64,7 @@ export function initRequest(template: string, answers: Answers) {
   return {
     ...questionsRequest(template, answers),
     ...options,
-    prepare: answers.prepare,
+
     set: settingsOf(answers),
   };
 }

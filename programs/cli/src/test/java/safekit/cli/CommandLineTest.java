@@ -138,7 +138,8 @@ class CommandLineTest {
         Result all = safekit("help");
         assertThat(all.code()).isZero();
         assertThat(all.out()).startsWith("usage: safekit ");
-        assertThat(safekit()).isEqualTo(new Result(2, "", all.out()));
+        assertThat(safekit()).isEqualTo(new Result(2, "", Help.brief()));
+        assertThat(Help.brief().lines().count()).isLessThan(30);
         Result start = safekit("start", "-h");
         assertThat(start.code()).isZero();
         assertThat(start.out()).startsWith("usage: safekit start -m AM ");

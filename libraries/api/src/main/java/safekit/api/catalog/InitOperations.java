@@ -198,6 +198,7 @@ public final class InitOperations {
                             FILE,
                             TEMPLATE,
                             PEER,
+                            PREPARE,
                             DIRECTORIES,
                             SERVICES,
                             SETTINGS,

@@ -67,7 +67,7 @@ class ControlCommandsTest extends OnTwoNodes {
             Await.until("all is well", PROGRESS, () -> node.safekit("status").exit() == 0);
             assertThat(node.safekit("status").out())
                     .contains("notes   mirror  node1      safe on both nodes\n")
-                    .contains("\nnotes: no split-brain protection.\n\n")
+                    .contains("\nnotes: no split-brain protection.\nnotes: virtual IP address ")
                     .endsWith("\nAll is well.\n");
         }
         node2.stop().becomes("STOP NotReady");

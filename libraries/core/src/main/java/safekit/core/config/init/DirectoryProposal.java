@@ -185,4 +185,13 @@ public final class DirectoryProposal {
         all.keySet().retainAll(outermost);
         return new Proposal(complete ? outermost : List.of(), reasons, all);
     }
+
+    /** Whether a service has data that no directory can cover. */
+    public static boolean missesData(Proposal proposal) {
+        return proposal.reasons().stream()
+                .anyMatch(
+                        each ->
+                                each instanceof Text.Phrase(String key, var _)
+                                        && key.equals("init.data.shared"));
+    }
 }

@@ -15,9 +15,14 @@ import safekit.core.diagnostics.problem.Text;
  *
  * @param openFiles replicated files that it has open for writing
  * @param pages the status and title of each HTTP checker's page, by its resource
+ * @param unfitProbes those that fail on the primary too
  */
-public record PrimarySample(String hostName, List<String> openFiles, Map<String, String> pages) {
-    public static final PrimarySample NONE = new PrimarySample("", List.of(), Map.of());
+public record PrimarySample(
+        String hostName,
+        List<String> openFiles,
+        Map<String, String> pages,
+        List<String> unfitProbes) {
+    public static final PrimarySample NONE = new PrimarySample("", List.of(), Map.of(), List.of());
 
     /**
      * The standby, after the application has started.

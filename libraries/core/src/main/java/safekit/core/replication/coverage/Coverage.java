@@ -71,7 +71,7 @@ public record Coverage(String module, List<String> covered, Predicate<String> is
         return Fix.run(
                         "safekit module add-directory %s -m %s --source %s"
                                 .formatted(shellWords(directories), module, node))
-                .when("when.replicate");
+                .when("when.replicateFrom", node);
     }
 
     static Fix declareLocal(String module, String path) {

@@ -19,6 +19,11 @@ public record ScheduledJobs(Collection<String> users, Collection<String> directo
     private static final Pattern SYSTEM_JOB = Pattern.compile(TIME + "(\\S+)\\s+(.+)");
     private static final Pattern USER_JOB = Pattern.compile(TIME + "()(.+)");
 
+    /** The path of a command, of an interpreter's script, or after cd. */
+    private static final Pattern PROGRAM =
+            Pattern.compile(
+                    "(?:^|[;&|]\\s*|\\{ path=|\\b(?:cd|nice|(?:ba)?sh|php|python|perl|ruby|node|java)[\\d.]*(?:\\s+-\\S+)*\\s+)[\"']?(?=(/[^\\s;\"']+))");
+
     /**
      * A job of root that only names the application's files among others, such as a backup, is the
      * node's.
@@ -27,17 +32,19 @@ public record ScheduledJobs(Collection<String> users, Collection<String> directo
         if (!user.equals("root") && !user.equals("nobody") && users.contains(user)) {
             return true;
         }
-        return UsedFiles.pathsIn(command).stream()
-                        .filter(
-                                path ->
-                                        !path.matches(
-                                                "(/usr)?/s?bin/.*|/(dev|run|tmp|var/lock)/.*"))
-                        .limit(1)
-                        .anyMatch(
-                                path ->
-                                        directories.stream()
-                                                .anyMatch(each -> Paths.contains(each, path)))
-                && !command.matches(".*\\b(tar|rsync|restic|borg)\\s.*");
+        return PROGRAM.matcher(command)
+                .results()
+                .anyMatch(
+                        found ->
+                                directories.stream()
+                                        .anyMatch(each -> Paths.contains(each, found.group(1))));
+    }
+
+    /** Whether another node can get this crontab without running any of its jobs a second time. */
+    public static boolean isCopied(String path, String crontab) {
+        return !UsedFiles.belongsToNode(path)
+                && crontab.lines()
+                        .allMatch(line -> line.contains(GUARD) || !line.matches("\\s*[@*\\d].*"));
     }
 
     /** Needs no SafeKit and no state, so it also holds after a crash and after a release. */

@@ -60,6 +60,13 @@ public final class UsedFiles {
                         || PROGRAM_TREE.matcher(directory).matches());
     }
 
+    /**
+     * These come with the packages that need them, and their names change with the distribution.
+     */
+    public static boolean isSharedLibrary(String file) {
+        return file.matches(".*/lib[^/]*(\\.so\\.\\d[^/]*|-[\\d.]+[^/]*\\.so)");
+    }
+
     /** Whether the paths in this file are worth following. */
     public static boolean holdsSettings(String file) {
         return SETTINGS.matcher(file).matches();

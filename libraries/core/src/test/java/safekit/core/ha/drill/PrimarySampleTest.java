@@ -20,7 +20,8 @@ class PrimarySampleTest {
     })
     void data_beside_that_of_the_primary_is_a_finding(
             String primary, String standby, boolean isNew, boolean fails) {
-        var sample = new PrimarySample("node1", List.of(primary.split(" ", -1)), Map.of());
+        var sample =
+                new PrimarySample("node1", List.of(primary.split(" ", -1)), Map.of(), List.of());
         assertThat(
                         sample.otherData(
                                         "/d",
@@ -42,7 +43,8 @@ class PrimarySampleTest {
     })
     void a_page_may_differ_only_in_numbers_and_the_host(String page, boolean fails) {
         var sample =
-                new PrimarySample("east", List.of(), Map.of("http.site", "200 12 orders on east"));
+                new PrimarySample(
+                        "east", List.of(), Map.of("http.site", "200 12 orders on east"), List.of());
         assertThat(sample.otherPage("http.site", page, "west").isPresent()).isEqualTo(fails);
     }
 }

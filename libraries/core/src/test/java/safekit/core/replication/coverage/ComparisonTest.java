@@ -93,6 +93,8 @@ class ComparisonTest {
                 "*/5 * * * * www-data |php cron.php|true",
                 "@daily\troot |/usr/bin/php /var/www/cron.php >/dev/null|true",
                 "0 3 * * * root |tar -c /var/www /etc|false",
+                "0 3 * * * root |certbot renew -w /var/www/html|false",
+                "0 3 * * * root |cd /var/www && ./job|true",
                 "9 * * * * root |/usr/lib/php/sessionclean|false",
                 "MAILTO=a b c d e www-data |x|false"
             },
@@ -107,5 +109,7 @@ class ComparisonTest {
                                 + command
                                 + "\n");
         assertThat(jobs.guarded(guarded, "", "web")).isEqualTo(guarded);
+        assertThat(ScheduledJobs.isCopied("/etc/cron.d/local", guarded + "@daily root backup\n"))
+                .isFalse();
     }
 }

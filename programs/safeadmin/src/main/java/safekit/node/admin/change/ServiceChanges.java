@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.InitOperations;
 import safekit.api.catalog.ServiceOperations;
+import safekit.core.config.init.DirectoryProposal;
 import safekit.core.config.init.ServiceAdvice;
 import safekit.core.config.init.TcpPort;
 import safekit.core.config.init.TypedAnswers;
@@ -135,6 +137,7 @@ record ServiceChanges(DaemonContext context, Call call) {
     private void check(LearnedServices learned, List<String> added)
             throws IOException, CommandFailed {
         if (learned.units().isEmpty()
+                || DirectoryProposal.missesData(learned.directories())
                 || learned.preparation().services().stream()
                         .anyMatch(
                                 each ->
@@ -179,7 +182,7 @@ record ServiceChanges(DaemonContext context, Call call) {
                             "to run it without SafeKit, use %s",
                             "safekit module release -m " + call.module());
         }
-        List<String> crontabs = Crontabs.guardedBy(List.of(name));
+        Set<String> crontabs = Crontabs.guardedBy(List.of(name)).keySet();
         if (!crontabs.isEmpty()) {
             throw new CommandFailed(
                             Code.CONFLICT,

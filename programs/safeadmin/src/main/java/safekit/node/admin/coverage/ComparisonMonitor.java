@@ -18,6 +18,7 @@ import safekit.core.config.module.replication.Paths;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.core.replication.coverage.StandbyDifferences;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.PeriodicTask;
@@ -194,7 +195,13 @@ public final class ComparisonMonitor {
         List<String> own =
                 config.directories().stream().map(ReplicatedDirectory::directory).toList();
         var paths = new ArrayList<>(own);
-        paths.addAll(Crontabs.guardedBy(services));
+        Crontabs.guardedBy(services)
+                .forEach(
+                        (path, text) -> {
+                            if (ScheduledJobs.isCopied(path, text)) {
+                                paths.add(path);
+                            }
+                        });
         paths.addAll(watch.read);
         watch.differing.stream().filter(each -> each.startsWith("/")).forEach(paths::add);
         var survey =

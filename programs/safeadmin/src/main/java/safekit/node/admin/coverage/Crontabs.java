@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.node.admin.install.OptionalFiles;
 
@@ -35,14 +36,13 @@ public final class Crontabs {
     }
 
     /** Those with jobs that run only where one of these services does. */
-    public static List<String> guardedBy(List<String> services) throws IOException {
+    public static Map<String, String> guardedBy(List<String> services) throws IOException {
         return read().entrySet().stream()
                 .filter(
                         each ->
                                 services.stream()
                                         .map(ScheduledJobs::guard)
                                         .anyMatch(each.getValue()::contains))
-                .map(Map.Entry::getKey)
-                .toList();
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import safekit.core.config.module.replication.Paths;
-import safekit.core.replication.coverage.DataFiles;
+import safekit.core.replication.coverage.StandbyDifferences;
 import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.file.FileTree;
 import safekit.linux.mount.MountTable;
@@ -51,8 +51,7 @@ public final class FileSurvey {
     private final Map<String, String> directoryOwners = new TreeMap<>();
 
     /**
-     * @param compared the names of the packages, and the files that may differ between nodes with
-     *     those packages
+     * @param compared the custom files, and the names of the packages of the others
      * @param custom the files that no package has supplied like this
      * @param directoryOwners the user of each directory near the top of the unreplicated ones
      */
@@ -69,7 +68,12 @@ public final class FileSurvey {
     }
 
     public void add(List<String> services, Collection<String> paths) throws IOException {
-        open.addAll(ServiceFiles.of(services));
+        addJobs(
+                ServiceFiles.of(
+                        services.stream().filter(each -> each.endsWith(".timer")).toList()));
+        open.addAll(
+                ServiceFiles.of(
+                        services.stream().filter(each -> !each.endsWith(".timer")).toList()));
         open.addAll(paths);
         while (!open.isEmpty()) {
             String path = open.remove();
@@ -79,6 +83,22 @@ public final class FileSurvey {
                 }
             } catch (FileSystemException absent) {
                 // Settings name many paths that do not exist, and the application deletes files.
+            }
+        }
+    }
+
+    /**
+     * Adds the programs and settings among these paths. What else a job names may be the target of
+     * a backup.
+     */
+    public void addJobs(Collection<String> paths) throws IOException {
+        for (String each : paths) {
+            Path file = Path.of(each);
+            if (isLocal(each)
+                    && Files.isRegularFile(file)
+                    && (Files.isExecutable(file)
+                            || each.matches("/etc/.*|.*\\.(sh|php|py|pl|rb|js|jar)"))) {
+                files.add(file.toRealPath().toString());
             }
         }
     }
@@ -176,31 +196,30 @@ public final class FileSurvey {
     public Result result() throws IOException {
         files.removeIf(file -> isIn(covered, file) || isIn(ignored, file));
         Map<String, PackagedFiles.Owner> owners = PackagedFiles.owners(files);
-        var compared = new ArrayList<String>();
         var custom = new ArrayList<String>();
         var packages = new TreeSet<String>();
         var counts = new HashMap<String, Integer>();
         for (String file : files) {
             PackagedFiles.Owner owner = owners.get(file);
-            boolean isCustom =
-                    owner == null
-                            || (!owner.hasSupplied(file) && !Files.isSymbolicLink(Path.of(file)));
-            // In /etc, an edit outlasts upgrades, and so may be older than the package.
-            if ((isCustom || file.startsWith("/etc/"))
-                    && UsedFiles.isCompared(file)
-                    && (named.contains(file)
-                            || counts.merge(DataFiles.location(file, List.of()), 1, Integer::sum)
-                                    <= MAX_COMPARED_PER_LOCATION)) {
-                compared.add(file);
-                if (isCustom) {
+            if (owner == null || owner.edited()) {
+                // One difference is enough to replicate a directory, but files are copied one by
+                // one.
+                int count =
+                        StandbyDifferences.directoryFor(file, covered)
+                                .map(each -> counts.merge(each, 1, Integer::sum))
+                                .orElse(0);
+                if ((count <= MAX_COMPARED_PER_LOCATION || named.contains(file))
+                        && UsedFiles.isCompared(file)) {
                     custom.add(file);
                 }
-            } else if (owner != null
-                    && (named.contains(file) || directories.contains(new File(file).getParent()))) {
+            } else if ((named.contains(file) || directories.contains(new File(file).getParent()))
+                    && !UsedFiles.isSharedLibrary(file)) {
                 packages.add(owner.name());
             }
         }
-        compared.addAll(packages);
-        return new Result(compared, custom, directoryOwners);
+        return new Result(
+                Stream.concat(custom.stream(), packages.stream()).toList(),
+                custom,
+                directoryOwners);
     }
 }

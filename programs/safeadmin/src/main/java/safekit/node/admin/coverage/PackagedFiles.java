@@ -1,85 +1,152 @@
 package safekit.node.admin.coverage;
 
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import safekit.linux.process.Program;
 import safekit.node.admin.install.OptionalFiles;
 
-/** Looks files up in the database of dpkg or rpm. */
+/** Looks files up in the database of dpkg or rpm, which can be larger than our heap. */
 final class PackagedFiles {
     private static final Path DPKG = Path.of("/var/lib/dpkg/info");
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Pattern CONFFILE = Pattern.compile(" (/.*) (\\p{XDigit}{32})");
 
-    /**
-     * A package gives its files the time of its build, so a file that is newer than its
-     * installation was edited.
-     */
-    record Owner(String name, long installedMillis) {
-        boolean hasSupplied(String file) {
-            return new File(file).lastModified() <= installedMillis;
-        }
-    }
+    record Owner(String name, boolean edited) {}
 
     private PackagedFiles() {}
 
     /** The owners of those paths that have one. */
     static Map<String, Owner> owners(Set<String> paths) throws IOException {
         var owners = new HashMap<String, Owner>();
-        for (Path list : OptionalFiles.list(DPKG, "*.list")) {
-            var owner = new Owner(nameOf(list), list.toFile().lastModified());
-            new String(Files.readAllBytes(list), StandardCharsets.UTF_8)
-                    .lines()
-                    .forEach(path -> add(owners, paths, path, owner));
-        }
         if (Files.notExists(DPKG)) {
-            var owner = new Owner("", 0);
-            for (String line : rpm("%{INSTALLTIME} %{NAME}\\n[%{FILENAMES}\\n]")) {
-                if (line.startsWith("/")) {
-                    add(owners, paths, line, owner);
-                } else if (line.matches("\\d+ .+")) {
-                    String[] fields = line.split(" ", 2);
-                    owner = new Owner(fields[1], Long.parseLong(fields[0]) * 1000);
-                }
-            }
+            rpm(
+                    "[%{=NAME} %{FILEMTIMES} %{FILENAMES}\\n]",
+                    line -> {
+                        String[] fields = line.split(" ", 3);
+                        if (fields.length == 3 && fields[1].matches("\\d+")) {
+                            add(
+                                    owners,
+                                    paths,
+                                    fields[2],
+                                    fields[0],
+                                    Long.parseLong(fields[1]) * 1000);
+                        }
+                    });
+            return owners;
+        }
+        for (Path list : OptionalFiles.list(DPKG, "*.list")) {
+            String name = nameOf(list);
+            long installed = list.toFile().lastModified();
+            eachLine(list, path -> add(owners, paths, path, name, installed));
+        }
+        // The edit of a conffile outlasts upgrades, and so may be older than its package.
+        var digests = new HashMap<String, String>();
+        eachLine(
+                DPKG.resolveSibling("status"),
+                line -> {
+                    Matcher conffile = CONFFILE.matcher(line);
+                    if (conffile.matches() && paths.contains(conffile.group(1))) {
+                        digests.put(conffile.group(1), conffile.group(2));
+                    }
+                });
+        for (var each : digests.entrySet()) {
+            boolean edited = !md5(Path.of(each.getKey())).equals(each.getValue());
+            owners.computeIfPresent(each.getKey(), (_, owner) -> new Owner(owner.name(), edited));
         }
         return owners;
     }
 
-    /** With a merged /usr, a package may list /usr/lib as /lib. */
+    /**
+     * @param latest the latest time that the package can have given the file
+     */
     private static void add(
-            Map<String, Owner> owners, Set<String> wanted, String path, Owner owner) {
+            Map<String, Owner> owners, Set<String> wanted, String path, String name, long latest) {
+        // With a merged /usr, a package may list /usr/lib as /lib.
         String real = path.startsWith("/usr/") || wanted.contains(path) ? path : "/usr" + path;
         if (wanted.contains(real)) {
-            owners.put(real, owner);
+            owners.put(
+                    real,
+                    new Owner(
+                            name,
+                            new File(real).lastModified() > latest
+                                    && !Files.isSymbolicLink(Path.of(real))));
+        }
+    }
+
+    private static String md5(Path file) throws IOException {
+        try {
+            return Files.isRegularFile(file)
+                    ? HexFormat.of()
+                            .formatHex(
+                                    MessageDigest.getInstance("MD5")
+                                            .digest(Files.readAllBytes(file)))
+                    : "";
+        } catch (NoSuchAlgorithmException e) {
+            throw new IOException(e);
         }
     }
 
     static List<String> installed() throws IOException {
-        return Files.exists(DPKG)
-                ? OptionalFiles.list(DPKG, "*.md5sums").stream().map(PackagedFiles::nameOf).toList()
-                : rpm("%{NAME}\\n");
+        var names = new ArrayList<String>();
+        if (Files.exists(DPKG)) {
+            OptionalFiles.list(DPKG, "*.md5sums").forEach(each -> names.add(nameOf(each)));
+        } else {
+            rpm("%{NAME}\\n", names::add);
+        }
+        return names;
     }
 
     private static String nameOf(Path file) {
         return String.valueOf(file.getFileName()).replaceFirst("(:\\w+)?\\.\\w+$", "");
     }
 
-    private static List<String> rpm(String format) throws IOException {
+    private static void rpm(String format, Consumer<String> lines) throws IOException {
         if (Files.notExists(Path.of("/var/lib/rpm"))) {
-            return List.of();
+            return;
         }
-        Program.Result result = Program.of("rpm", "-qa", "--queryformat=" + format).run(TIMEOUT);
-        if (!result.succeeded()) {
-            throw new IOException("rpm failed: " + result.errors().strip());
+        Path output = Files.createTempFile("safekit-rpm", "");
+        try {
+            Program.Result result =
+                    Program.of(
+                                    "sh",
+                                    "-c",
+                                    "exec rpm -qa --queryformat=\"$0\" >\"$1\"",
+                                    format,
+                                    output.toString())
+                            .run(TIMEOUT);
+            if (!result.succeeded()) {
+                throw new IOException("rpm failed: " + result.errors().strip());
+            }
+            eachLine(output, lines);
+        } finally {
+            Files.delete(output);
         }
-        return result.output().lines().toList();
+    }
+
+    /** Unlike Files.lines, this accepts names that are not UTF-8. */
+    private static void eachLine(Path file, Consumer<String> lines) throws IOException {
+        try (var reader =
+                new BufferedReader(
+                        new InputStreamReader(
+                                Files.newInputStream(file), StandardCharsets.UTF_8))) {
+            reader.lines().forEach(lines);
+        }
     }
 }

@@ -45,7 +45,6 @@ import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.context.DaemonContext;
-import safekit.node.admin.install.ServiceTemplate;
 import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
@@ -81,10 +80,7 @@ final class IsolatedDrills {
         handlers.add(DrillOperations.SANDBOX, this::runHere);
         handlers.add(
                 DrillOperations.SAMPLE,
-                call ->
-                        new DrillSample(
-                                SameApplication.sample(
-                                        ActiveConfig.read(context.configured(call)))));
+                call -> new DrillSample(SameApplication.sample(context.configured(call))));
         handlers.addAction(
                 DrillOperations.RECORD,
                 call ->
@@ -290,13 +286,8 @@ final class IsolatedDrills {
         Stream<String> scripts =
                 Scripts.find(module.userBin(), SandboxFindings.SCRIPT) != null
                         ? Stream.of(SandboxFindings.SCRIPT)
-                        : ModuleServices.managed(config.user()).stream()
-                                .filter(
-                                        each ->
-                                                ServiceTemplate.of(module.home(), each)
-                                                        .filter(ServiceTemplate::hasProbe)
-                                                        .isPresent())
-                                .map(SandboxFindings.SERVICE::concat);
+                        : SameApplication.probedServices(module).stream()
+                                .map(each -> SandboxFindings.SERVICE + each.service());
         return Stream.concat(scripts, SameApplication.pages(config).stream().map(Checker::resource))
                 .toList();
     }

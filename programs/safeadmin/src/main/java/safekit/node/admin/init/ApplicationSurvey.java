@@ -4,6 +4,8 @@ import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -67,6 +69,14 @@ final class ApplicationSurvey {
 
     void run(List<String> units, @Nullable String peer) throws IOException {
         List<String> taken = StandbyFiles.covered(context);
+        known.keySet()
+                .removeIf(
+                        path ->
+                                taken.stream()
+                                        .anyMatch(
+                                                each ->
+                                                        Paths.contains(each, path)
+                                                                || Paths.contains(path, each)));
         List<String> others =
                 Stream.of(taken, foreignFiles, known.keySet())
                         .<String>flatMap(Collection::stream)
@@ -85,7 +95,8 @@ final class ApplicationSurvey {
         ServiceInspector.timers(jobs).stream()
                 .filter(each -> !units.contains(each))
                 .forEach(timers::add);
-        survey.add(timers, guardCronJobs(jobs));
+        survey.add(timers, List.of());
+        survey.addJobs(guardCronJobs(jobs));
         FileSurvey.Result used = survey.result();
         List<String> differing = peer == null ? null : differing(peer, used.compared());
         differences = StandbyDifferences.of(differing == null ? used.custom() : differing, others);
@@ -155,6 +166,10 @@ final class ApplicationSurvey {
                                 crontabs.put(path, guarded);
                             }
                         });
+        if (!crontabs.isEmpty() && Files.notExists(Path.of("/run/dbus/system_bus_socket"))) {
+            throw new IOException(
+                    "their cron jobs need D-Bus to find the primary: install the package dbus on both nodes");
+        }
         return crontabs.values().stream()
                 .flatMap(String::lines)
                 .filter(line -> line.contains(ScheduledJobs.guard(service)))
@@ -162,7 +177,6 @@ final class ApplicationSurvey {
                         line ->
                                 UsedFiles.pathsIn(line.replaceFirst("^[^;]*; ([^>]*).*", "$1"))
                                         .stream())
-                .filter(each -> new File(each).isFile())
                 .toList();
     }
 

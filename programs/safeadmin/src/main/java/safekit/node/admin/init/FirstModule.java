@@ -200,6 +200,9 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
         if (!unanswered.isEmpty()) {
             Question missing = unanswered.getFirst();
             String option = Question.option(missing.key());
+            if (missing.key().equals("directory") && !answers.preparation().templates().isEmpty()) {
+                option += ", and with it --prepare yes";
+            }
             throw new CommandFailed(Code.INVALID_ARGUMENT, "init needs " + option)
                     .because(missing.text());
         }

@@ -19,6 +19,8 @@ import safekit.api.init.InitVerdict;
 import safekit.api.init.Question;
 import safekit.core.config.HostAddress;
 import safekit.core.config.IpAddress;
+import safekit.core.config.init.PortProposal;
+import safekit.core.config.init.Proposal;
 import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.init.TypedAnswers.VirtualIp;
@@ -141,7 +143,7 @@ public record InitAnswers(
                             template.render(possible.plan())));
         }
         Rfs.Commit commit = FilledTemplate.commit(xml());
-        if (commit != null && !template.isDeclared() && !possible.setsCommitMode()) {
+        if (commit != null && !template.isDeclared() && !preparation().setsCommitMode()) {
             String text =
                     "Wait for the secondary at each write, or only at each sync (for databases)";
             questions.add(Question.required(COMMIT, text, commit.word()));
@@ -224,6 +226,14 @@ public record InitAnswers(
 
     Preparation preparation() {
         return prepares() ? template.learned().preparation() : Preparation.NONE;
+    }
+
+    /** Without the checks of their templates, the services need those of their ports. */
+    Proposal portProposal() {
+        return prepares()
+                ? template.learned().ports()
+                : PortProposal.of(
+                        template.learned().preparation().services(), text("ip").contains(":"));
     }
 
     String services() {

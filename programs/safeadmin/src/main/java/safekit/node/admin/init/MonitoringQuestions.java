@@ -33,7 +33,7 @@ record MonitoringQuestions(InitAnswers answers) {
         TemplateQuestions template = answers.template();
         boolean inspected = !template.learned().units().isEmpty();
         if (inspected || (template.isGeneric() && answers.interactive())) {
-            Proposal ports = template.learned().ports();
+            Proposal ports = answers.portProposal();
             questions.add(
                     Question.of(
                             PORTS,
@@ -80,8 +80,7 @@ record MonitoringQuestions(InitAnswers answers) {
     }
 
     List<TcpPort> ports() throws CommandFailed {
-        String typed =
-                answers.given().getOrDefault(PORTS, answers.template().learned().ports().answer());
+        String typed = answers.given().getOrDefault(PORTS, answers.portProposal().answer());
         if (typed.isBlank() || typed.strip().equalsIgnoreCase("none") || TypedAnswers.isNo(typed)) {
             return List.of();
         }

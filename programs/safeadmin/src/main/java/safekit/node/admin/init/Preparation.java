@@ -17,8 +17,8 @@ import safekit.core.config.init.TcpPort;
 import safekit.core.config.module.application.User;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.protocol.local.Refusal;
+import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.core.replication.coverage.StandbyDifferences;
-import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.coverage.StandbyFiles;
@@ -63,7 +63,7 @@ public record Preparation(
         timers.forEach(each -> lines.add(phrase("init.prepare.timer", each)));
         for (String each : crontabs.keySet()) {
             lines.add(phrase("init.prepare.cron", each));
-            if (UsedFiles.belongsToNode(each)) {
+            if (!isCopied(each)) {
                 lines.add(phrase("init.prepare.ownCrontab", each));
             }
         }
@@ -87,8 +87,12 @@ public record Preparation(
     private List<String> files() {
         return Stream.concat(
                         differences.files().stream(),
-                        crontabs.keySet().stream().filter(each -> !UsedFiles.belongsToNode(each)))
+                        crontabs.keySet().stream().filter(this::isCopied))
                 .toList();
+    }
+
+    private boolean isCopied(String crontab) {
+        return ScheduledJobs.isCopied(crontab, crontabs.getOrDefault(crontab, ""));
     }
 
     boolean setsCommitMode() {
@@ -138,7 +142,7 @@ public record Preparation(
     public void supply(
             DaemonContext context, String peer, List<String> directories, Reporter reporter)
             throws IOException, CommandFailed {
-        if (services.isEmpty()) {
+        if (equals(NONE)) {
             return;
         }
         var entries = new ArrayList<String>();

@@ -1,5 +1,6 @@
 package safekit.node.admin.init;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -10,6 +11,7 @@ import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.application.User;
 import safekit.node.admin.operation.Call;
+import safekit.node.cluster.Cluster;
 
 /** The options of {@code init} that would have no effect with this template or cluster. */
 record UnusedOptions(InitAnswers answers) {
@@ -35,7 +37,13 @@ record UnusedOptions(InitAnswers answers) {
 
     /** Scripts may give the same options to every template, so these are no errors. */
     void warn(Call call) throws CommandFailed {
-        List<String> used = answers.keys();
+        var used = new ArrayList<>(answers.keys());
+        Cluster cluster = answers.clusters().current();
+        if (answers.mirror()
+                && cluster != null
+                && cluster.config().nodes().contains(answers.text("peer"))) {
+            used.add("peer");
+        }
         DEPENDENT.stream()
                 .filter(key -> !answers.text(key).isBlank() && !used.contains(key))
                 .forEach(

@@ -46,6 +46,11 @@ public record ServiceTemplate(Home home, String name, String service) {
         return Files.exists(home.safe().resolve("private/services/" + name + "/bin/drill_probe"));
     }
 
+    /** Call this where the service is known to work. */
+    public boolean probeFits() throws IOException {
+        return script("baseline").run(TIMEOUT).succeeded();
+    }
+
     public Program probe() {
         return script("drill_probe");
     }

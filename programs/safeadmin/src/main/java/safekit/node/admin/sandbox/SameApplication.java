@@ -3,6 +3,7 @@ package safekit.node.admin.sandbox;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,12 +16,18 @@ import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.replication.Paths;
 import safekit.core.ha.drill.IsolatedDrillFailure;
 import safekit.core.ha.drill.PrimarySample;
+import safekit.core.ha.drill.SandboxFindings;
 import safekit.core.replication.coverage.DataFiles;
 import safekit.linux.mount.MountTable;
 import safekit.linux.process.ControlGroup;
 import safekit.linux.watch.ProcessFiles;
+import safekit.node.admin.install.ServiceTemplate;
 import safekit.node.cluster.OwnNode;
+import safekit.node.errd.ModuleServices;
+import safekit.node.home.ModuleHome;
 import safekit.node.probe.HttpProbe;
+import safekit.node.script.Scripts;
+import safekit.node.setup.ActiveConfig;
 
 /** Samples the application on the primary, and compares the one in the sandbox with that. */
 public final class SameApplication {
@@ -50,7 +57,14 @@ public final class SameApplication {
     }
 
     /** A page counts only if it works, and has the same title twice. */
-    public static PrimarySample sample(ModuleConfig config) throws IOException {
+    public static PrimarySample sample(ModuleHome module) throws IOException {
+        ModuleConfig config = ActiveConfig.read(module);
+        var unfit = new ArrayList<String>();
+        for (ServiceTemplate each : probedServices(module)) {
+            if (!each.probeFits()) {
+                unfit.add(SandboxFindings.SERVICE + each.service());
+            }
+        }
         var pages = new TreeMap<String, String>();
         for (Checker.Http each : pages(config)) {
             var probe = new HttpProbe(each.to());
@@ -74,7 +88,18 @@ public final class SameApplication {
                                                                         each.directory(), file))
                                                 .limit(MAX_FILES_PER_DIRECTORY))
                         .toList(),
-                pages);
+                pages,
+                unfit);
+    }
+
+    /** A module's own probe takes the place of those of its services. */
+    public static List<ServiceTemplate> probedServices(ModuleHome module) throws IOException {
+        return Scripts.find(module.userBin(), SandboxFindings.SCRIPT) != null
+                ? List.of()
+                : ModuleServices.managed(ActiveConfig.read(module).user()).stream()
+                        .flatMap(each -> ServiceTemplate.of(module.home(), each).stream())
+                        .filter(ServiceTemplate::hasProbe)
+                        .toList();
     }
 
     /** The HTTP checkers of the primary. */

@@ -106,6 +106,7 @@ public final class SandboxRun {
     }
 
     private Optional<IsolatedDrillFailure> test() throws IOException {
+        untested.addAll(request.primary().unfitProbes());
         var same = new SameApplication(config, request.primary());
         Optional<IsolatedDrillFailure> failure = start();
         if (failure.isEmpty()) {
