@@ -85,7 +85,7 @@ function Row(props: { service: Schema<'ServiceListService'>; onRestart: () => vo
   const { module, node } = useTab();
   const { name, running, state, helper, checks, restarts } = props.service;
   const shouldRun = !node.isDown && node.runsApplication;
-  const mayRestart = useHasRole('CONTROL') && shouldRun;
+  const mayRestart = useHasRole('CONTROL') && shouldRun && !name.endsWith('.socket');
   return (
     <Tr>
       <Td className="sk-module-main">{helper ? t('services.helper', { name }) : name}</Td>

@@ -72,6 +72,9 @@ export function SetupDialog({ template, connected, onSwitch, onCreated, onClose 
       hasLists={hasLists}
       onChange={(value) => setTyped(withAnswer(typed, question.key, value, hasLists))}
     >
+      {question.key === 'services' && query.isPlaceholderData && (
+        <p role="status">{t('setup.inspecting')}</p>
+      )}
       {better && question.key === 'services' && (
         <Button variant="link" isInline onClick={() => onSwitch(better)}>
           {t('setup.switch', { template: better })}

@@ -13,6 +13,8 @@ import java.util.SequencedMap;
  * @param data what each node of the mirror has
  */
 public record FirstStart(String self, SequencedMap<String, DataSummary> data) {
+    private static final long COMMENT_BYTES = 64 << 10;
+
     /** A table of what each node has. */
     public List<String> table() {
         var rows = new ArrayList<List<String>>();
@@ -50,7 +52,17 @@ public record FirstStart(String self, SequencedMap<String, DataSummary> data) {
         return data.keySet().stream()
                 .filter(node -> !node.equals(source))
                 .map(this::of)
-                .anyMatch(other -> !other.complete() || other.bytes() > of(source).bytes());
+                .anyMatch(other -> !other.complete() || hasMore(other, of(source)));
+    }
+
+    /** A package's configuration is often longer than an edited one, because of its comments. */
+    private static boolean hasMore(DataSummary other, DataSummary source) {
+        return other.bytes()
+                > source.bytes()
+                        + (other.files() < source.files()
+                                        && other.newestChange() < source.newestChange()
+                                ? COMMENT_BYTES
+                                : 0);
     }
 
     /** What a start from this source does to the files of the other node. */

@@ -20,6 +20,10 @@ class SourceTest {
         assertThat(start(new DataSummary(1, 10, 1, true), FILES).isDefaultDoubtful()).isTrue();
         assertThat(start(FILES, DataSummary.UNKNOWN).isDefaultDoubtful()).isTrue();
         assertThat(start(FILES, FILES).isDefaultDoubtful()).isFalse();
+        assertThat(
+                        start(new DataSummary(4, 742, 2, true), new DataSummary(2, 3154, 1, true))
+                                .isDefaultDoubtful())
+                .isFalse();
         assertThat(start(EMPTY, FILES).isDefaultDoubtful()).isFalse();
     }
 

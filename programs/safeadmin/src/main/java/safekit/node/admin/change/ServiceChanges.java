@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.api.CommandFailed;
@@ -85,32 +84,11 @@ record ServiceChanges(DaemonContext context, Call call) {
                                                                 Paths.contains(
                                                                         each.directory(), path)))
                         .toList();
-        UnaryOperator<String> edit =
-                text -> {
-                    String xml =
-                            directories.stream()
-                                    .reduce(
-                                            withLists(text, services, helpers),
-                                            ConfigEdits::withReplicated);
-                    return learned.ports().values().stream()
-                            .map(
-                                    each ->
-                                            preparation.checker(
-                                                    Objects.requireNonNull(TcpPort.parse(each))))
-                            .reduce(preparation.addTo(xml, true), ConfigEdits::withChecker);
-                };
-        String summary =
-                "The module also runs %s.\n".formatted(String.join(", ", added))
-                        + english(
-                                Stream.of(
-                                                learned.directories().reasons(),
-                                                learned.ports().reasons(),
-                                                preparation.plan())
-                                        .flatMap(List::stream));
+
         return Optional.of(
                 new Change(
-                        summary,
-                        edit,
+                        summary(learned, added),
+                        xml -> withParts(withLists(xml, services, helpers), directories, learned),
                         next -> ModuleServices.managed(next.user()).equals(services),
                         true,
                         preparation.scripts(),
@@ -119,6 +97,25 @@ record ServiceChanges(DaemonContext context, Call call) {
                             preparation.supply(context, peer, directories, call);
                             preparation.apply(module, call);
                         }));
+    }
+
+    private static String withParts(
+            String userconfig, List<String> directories, LearnedServices learned) {
+        Preparation preparation = learned.preparation();
+        String xml = directories.stream().reduce(userconfig, ConfigEdits::withReplicated);
+        for (String port : learned.ports().values()) {
+            xml =
+                    ConfigEdits.withChecker(
+                            xml, preparation.checker(Objects.requireNonNull(TcpPort.parse(port))));
+        }
+        return preparation.addTo(xml, true);
+    }
+
+    private static String summary(LearnedServices learned, List<String> added) {
+        var reasons = new ArrayList<>(learned.directories().reasons());
+        reasons.addAll(learned.ports().reasons());
+        reasons.addAll(learned.preparation().plan());
+        return "The module also runs %s.\n%s".formatted(String.join(", ", added), english(reasons));
     }
 
     private String requirePrimary(ModuleHome module) throws IOException, CommandFailed {
@@ -144,7 +141,7 @@ record ServiceChanges(DaemonContext context, Call call) {
                                         !each.running()
                                                 || ServiceAdvice.needsOwnModule(each.name()))) {
             throw new CommandFailed(Code.CONFLICT, "nothing was changed")
-                    .because(english(learned.directories().reasons().stream()));
+                    .because(english(learned.directories().reasons()));
         }
         new ChangeReview(context, call)
                 .onAllNodes(
@@ -160,8 +157,8 @@ record ServiceChanges(DaemonContext context, Call call) {
                                                 .collect(Collectors.joining(","))));
     }
 
-    private static String english(Stream<Text> sentences) {
-        return sentences
+    private static String english(List<Text> sentences) {
+        return sentences.stream()
                 .map(each -> each.english().replaceAll("\\p{Cc}", "?"))
                 .collect(Collectors.joining("\n"));
     }

@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import safekit.core.config.module.replication.Paths;
 import safekit.core.replication.coverage.StandbyDifferences;
@@ -33,12 +35,18 @@ import safekit.linux.mount.MountTable;
 public final class FileSurvey {
     private static final int MAX_VISITED = 60_000;
     private static final int MAX_ENTRIES_PER_TREE = 30_000;
-    private static final int MAX_ENTRIES_PER_REPLICATED_TREE = 500;
+    private static final int MAX_ENTRIES_PER_REPLICATED_TREE = 2000;
     private static final int MAX_COMPARED_PER_LOCATION = 1000;
     private static final int MAX_SETTINGS_BYTES = 256 << 10;
 
-    /** Outside /etc, settings and links are expected only this far below a directory. */
+    /**
+     * Outside /etc, settings and links are expected only this far below a directory, not counting
+     * names such as conf.
+     */
     private static final int SHALLOW = 2;
+
+    private static final Pattern SETTINGS_DIRECTORY =
+            Pattern.compile("conf(ig(uration)?|\\.d)?|etc|settings");
 
     private final List<String> covered;
     private final List<String> ignored;
@@ -149,7 +157,7 @@ public final class FileSurvey {
         var queue = new ArrayDeque<>(List.of(top));
         while (!queue.isEmpty() && files.size() < MAX_VISITED) {
             Path path = queue.remove();
-            boolean isNear = isEtc || path.getNameCount() - top.getNameCount() <= SHALLOW;
+            boolean isNear = isEtc || depth(top, path) <= SHALLOW;
             if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
                 visit(path, isNear);
                 continue;
@@ -169,6 +177,12 @@ public final class FileSurvey {
                 queue.addAll(next);
             }
         }
+    }
+
+    private static long depth(Path top, Path path) {
+        return IntStream.range(top.getNameCount(), path.getNameCount())
+                .filter(at -> !SETTINGS_DIRECTORY.matcher(path.getName(at).toString()).matches())
+                .count();
     }
 
     private void visit(Path file, boolean isNear) throws IOException {

@@ -109,24 +109,24 @@ final class ApplicationSurvey {
                                         differing == null
                                                 ? phrase("init.data.custom", path, file)
                                                 : phrase("init.data.differs", path, file)));
-        used.directoryOwners()
-                .forEach(
-                        (path, owner) -> {
-                            if (users.contains(owner)
-                                    && DataFiles.isData(path + "/file")
-                                    && proposed.stream()
-                                            .noneMatch(each -> Paths.contains(each, path))) {
-                                StandbyDifferences.directoryFor(path + "/file", others)
-                                        .ifPresent(
-                                                each ->
-                                                        known.putIfAbsent(
-                                                                each,
-                                                                phrase(
-                                                                        "init.data.uploads",
-                                                                        each,
-                                                                        path)));
-                            }
-                        });
+        addWritable(used.directoryOwners(), proposed, others);
+    }
+
+    /** An upload directory that is still empty is equal on both nodes. */
+    private void addWritable(
+            Map<String, String> owners, List<String> proposed, List<String> others) {
+        for (String path : owners.keySet()) {
+            String file = path + "/file";
+            if (users.contains(owners.get(path))
+                    && DataFiles.isData(file)
+                    && proposed.stream().noneMatch(each -> Paths.contains(each, path))) {
+                StandbyDifferences.directoryFor(file, others)
+                        .ifPresent(
+                                each ->
+                                        known.putIfAbsent(
+                                                each, phrase("init.data.uploads", each, path)));
+            }
+        }
     }
 
     /** Null if the peer's version cannot compare files. */

@@ -228,16 +228,7 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
             }
             DurableFile.write(context.home().module(module).userconfig(), xml);
             Preparation preparation = answers.preparation();
-            for (var script : preparation.scripts().entrySet()) {
-                Path file = context.home().module(module).current().resolve(script.getKey());
-                DurableFile.write(file, script.getValue());
-                FileTree.makeExecutable(file);
-            }
-            for (String node : nodes) {
-                if (!node.equals(cluster.ownNode())) {
-                    preparation.supply(context, node, answers.directories(), call);
-                }
-            }
+            supply(answers, nodes, call);
             createDirectories(nodes, cluster, directories(answers, xml), call);
             new ModuleDelivery(context)
                     .deliverToAll(
@@ -268,6 +259,25 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
         } catch (CommandFailed failed) {
             call.warnWithLabel(
                     "only this node has the record of what init has changed: " + failed.sentence());
+        }
+    }
+
+    /** Provides what the nodes need before they can accept the configuration. */
+    private void supply(InitAnswers answers, List<String> nodes, Call call)
+            throws IOException, CommandFailed {
+        for (var script : answers.preparation().scripts().entrySet()) {
+            Path file =
+                    context.home()
+                            .module(answers.text("module"))
+                            .current()
+                            .resolve(script.getKey());
+            DurableFile.write(file, script.getValue());
+            FileTree.makeExecutable(file);
+        }
+        for (String node : nodes) {
+            if (!node.equals(context.cluster().required().ownNode())) {
+                answers.preparation().supply(context, node, answers.directories(), call);
+            }
         }
     }
 

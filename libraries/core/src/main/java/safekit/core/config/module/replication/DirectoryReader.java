@@ -1,5 +1,7 @@
 package safekit.core.config.module.replication;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import safekit.core.config.xml.ElementReader;
 
 /** Reads {@code <replicated>}. */
@@ -14,12 +16,12 @@ final class DirectoryReader {
                         .parse("dir", text -> absolute(reader, "dir", text))
                         .parse("mode", "read_only"::equals)
                         .parse("image", Image::bytes)
-                        .parse("commit", Rfs.Commit::of)
+                        .set("commit", commit(reader))
                         .child("tocheck", each -> relative(each, each.required("path")))
                         .child("notreplicated", DirectoryReader::exclusion)
                         .read();
         reader.expect("mode", read.readOnly(), "read_only, or no such attribute");
-        reader.expect("commit", read.commit() != null, "write or sync");
+
         reader.expect("image", read.hasImage(), Image.SIZES);
         if (read.hasImage() && !(read.mustExist().isEmpty() && read.exclusions().isEmpty())) {
             reader.errorAt(
@@ -29,6 +31,13 @@ final class DirectoryReader {
                     "remove these elements, or the attribute image");
         }
         return read;
+    }
+
+    private static Rfs.@Nullable Commit commit(ElementReader reader) {
+        List<String> words = List.of(Rfs.Commit.WRITE.word(), Rfs.Commit.SYNC.word());
+        return reader.has("commit")
+                ? Rfs.Commit.of(words.get(reader.choice("commit", words, 0)))
+                : null;
     }
 
     static String absolute(ElementReader reader, String attribute, String text) {

@@ -105,6 +105,14 @@ public record ServiceHandlers(DaemonContext context) {
         String module = context.configured(call).name();
         String name =
                 context.modules().requiredService(module, call.get(ServiceOperations.SERVICE));
+        if (name.endsWith(".socket")) {
+            throw new CommandFailed(
+                            Code.INVALID_ARGUMENT,
+                            "systemd cannot restart %s while its service runs".formatted(name))
+                    .advise(
+                            "restart that service, or everything with %s",
+                            "safekit restart -m " + module);
+        }
         DisplayState state = context.states().of(module);
         if (!state.isReady() || !state.state().serves()) {
             throw new CommandFailed(
