@@ -186,9 +186,7 @@ final class ActivityWatch implements AutoCloseable {
         /** A start script may repair or migrate the data before it starts a server. */
         private boolean scriptWorks() throws IOException {
             List<ProcessActivity> all =
-                    parts.scripts().processesOfStart().stream()
-                            .map(pid -> ProcessActivity.of(pid.intValue()))
-                            .toList();
+                    parts.scripts().processesOfStart().stream().map(ProcessActivity::of).toList();
             long cpu = all.stream().mapToLong(ProcessActivity::cpuMillis).sum();
             long io = all.stream().mapToLong(ProcessActivity::ioBytes).sum();
             boolean works =

@@ -14,6 +14,7 @@ public final class DataFiles {
     private static final Pattern SYSTEM =
             Pattern.compile(
                     "^/(etc/(systemd|libvirt|cni)|var/spool/(cron|exim4|postfix/maildrop)"
+                            + "|var/lib/(alternatives|apt|dnf|dpkg|rpm|sss|sudo|ucf)"
                             + "|var/lib/(systemd|cni|containerd|nfs|nginx|php|libvirt/qemu/domain-[^/]+))/"
                             + "|(^/var/lib/docker|/containers/storage)/(?!volumes/[^/]+/_data/)"
                             + "|/(libpod|overlay2|overlay-(containers|images|layers))/");

@@ -91,4 +91,9 @@ class CoverageTest {
         assertThat(DataFiles.isData("/srv/logs/tx.log", _ -> true)).isTrue();
         assertThat(DataFiles.isData("/srv/logs/access.log.1.gz", _ -> true)).isFalse();
     }
+
+    @Test
+    void what_update_alternatives_writes_for_a_unit_is_no_data() {
+        assertThat(DataFiles.isData("/var/lib/dpkg/alternatives/php-fpm.sock")).isFalse();
+    }
 }

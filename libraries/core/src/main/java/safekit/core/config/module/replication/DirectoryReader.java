@@ -1,7 +1,5 @@
 package safekit.core.config.module.replication;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import safekit.core.config.xml.ElementReader;
 
 /** Reads {@code <replicated>}. */
@@ -11,12 +9,14 @@ final class DirectoryReader {
     private DirectoryReader() {}
 
     static ReplicatedDirectory directory(ElementReader reader) {
+        var settings = reader.as(ReplicatedDirectory.class);
+        if (!reader.has("commit")) {
+            settings = settings.set("commit", null);
+        }
         ReplicatedDirectory read =
-                reader.as(ReplicatedDirectory.class)
-                        .parse("dir", text -> absolute(reader, "dir", text))
+                settings.parse("dir", text -> absolute(reader, "dir", text))
                         .parse("mode", "read_only"::equals)
                         .parse("image", Image::bytes)
-                        .set("commit", commit(reader))
                         .child("tocheck", each -> relative(each, each.required("path")))
                         .child("notreplicated", DirectoryReader::exclusion)
                         .read();
@@ -31,13 +31,6 @@ final class DirectoryReader {
                     "remove these elements, or the attribute image");
         }
         return read;
-    }
-
-    private static Rfs.@Nullable Commit commit(ElementReader reader) {
-        List<String> words = List.of(Rfs.Commit.WRITE.word(), Rfs.Commit.SYNC.word());
-        return reader.has("commit")
-                ? Rfs.Commit.of(words.get(reader.choice("commit", words, 0)))
-                : null;
     }
 
     static String absolute(ElementReader reader, String attribute, String text) {
