@@ -4397,6 +4397,11 @@ paths:
         description: The other node of a mirror, in a cluster of more than two
         schema:
           type: string
+      - name: prepare
+        in: query
+        description: 'Yes: use the templates of the services, copy missing files and accounts, and run jobs only on the primary; by default yes, unless --directory is given'
+        schema:
+          type: string
       - name: services
         in: query
         description: The systemd services of the application; without --directory, init proposes their directories and ports
@@ -4442,6 +4447,9 @@ paths:
                 peer:
                   type: string
                   description: The other node of a mirror, in a cluster of more than two
+                prepare:
+                  type: string
+                  description: 'Yes: use the templates of the services, copy missing files and accounts, and run jobs only on the primary; by default yes, unless --directory is given'
                 directory:
                   type: array
                   items:
