@@ -34,7 +34,6 @@ public final class FileEvents implements AutoCloseable {
     private static final int FAN_CLOEXEC = 0x1;
     private static final int FAN_REPORT_DFID_NAME = 0xc00;
     private static final int FAN_MARK_ADD = 0x1;
-    private static final int FAN_MARK_REMOVE = 0x2;
     private static final int FAN_MARK_FLUSH = 0x80;
     private static final int FAN_MARK_FILESYSTEM = 0x100;
     private static final int FAN_CLOSE_WRITE = 0x8;
@@ -56,6 +55,7 @@ public final class FileEvents implements AutoCloseable {
     private static final int STATFS_FSID = 56;
 
     private final int descriptor;
+    private final int mask;
     private final MemorySegment buffer = Arena.ofAuto().allocate(1 << 16, 8);
     private final Map<Path, Long> fileSystemIds = new ConcurrentHashMap<>();
 
@@ -63,12 +63,22 @@ public final class FileEvents implements AutoCloseable {
     public record Name(long fileSystem, String directory, String name) {}
 
     /**
-     * @param written null if the process has only read a file or started a program. A short-lived
-     *     program may be gone when its writes are reported, so this is the chance to identify it.
+     * @param file null if the process has only started a program. A short-lived program may be gone
+     *     when its writes are reported, so this is the chance to identify it.
      */
-    public record Event(long pid, @Nullable Name written, @Nullable Name read) {}
+    public record Event(long pid, @Nullable Name file) {}
 
     public FileEvents() throws IOException {
+        this(WRITTEN | FAN_OPEN_EXEC);
+    }
+
+    /** Reports the files that are closed after reading instead, of which there are far more. */
+    public static FileEvents ofReads() throws IOException {
+        return new FileEvents(FAN_CLOSE_NOWRITE);
+    }
+
+    private FileEvents(int mask) throws IOException {
+        this.mask = mask;
         descriptor = INIT.run(FAN_CLOEXEC | FAN_REPORT_DFID_NAME, OpenFlags.READ_ONLY);
     }
 
@@ -78,28 +88,9 @@ public final class FileEvents implements AutoCloseable {
             long path = arena.allocateFrom(mountPoint.toString()).address();
             long status = arena.allocate(STATFS_BYTES, 8).address();
             STATFS.run(path, status);
-
-            MARK.run(
-                    descriptor,
-                    FAN_MARK_ADD | FAN_MARK_FILESYSTEM,
-                    WRITTEN | FAN_OPEN_EXEC,
-                    Files.NO_DIRECTORY,
-                    path);
             fileSystemIds.put(mountPoint, Memory.longAt(status + STATFS_FSID));
-        }
-    }
-
-    /** Also reports the files that are closed after reading, of which there are far more. */
-    public void reportReads(boolean on) throws IOException {
-        try (Arena arena = Arena.ofConfined()) {
-            for (Path mountPoint : fileSystemIds.keySet()) {
-                MARK.run(
-                        descriptor,
-                        (on ? FAN_MARK_ADD : FAN_MARK_REMOVE) | FAN_MARK_FILESYSTEM,
-                        FAN_CLOSE_NOWRITE,
-                        Files.NO_DIRECTORY,
-                        arena.allocateFrom(mountPoint.toString()).address());
-            }
+            MARK.run(
+                    descriptor, FAN_MARK_ADD | FAN_MARK_FILESYSTEM, mask, Files.NO_DIRECTORY, path);
         }
     }
 
@@ -120,9 +111,8 @@ public final class FileEvents implements AutoCloseable {
             if (pid > 0
                     && Memory.intAt(at) > HANDLE
                     && Memory.byteAt(at + INFO) == INFO_TYPE_DFID_NAME) {
-                boolean written = (Memory.longAt(at + MASK) & WRITTEN) != 0;
-                boolean read = !written && (Memory.longAt(at + MASK) & FAN_CLOSE_NOWRITE) != 0;
-                events.add(new Event(pid, written ? name(at) : null, read ? name(at) : null));
+                boolean named = (Memory.longAt(at + MASK) & ~FAN_OPEN_EXEC) != 0;
+                events.add(new Event(pid, named ? name(at) : null));
             }
         }
         return events;

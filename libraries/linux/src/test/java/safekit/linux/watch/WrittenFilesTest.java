@@ -66,9 +66,11 @@ class WrittenFilesTest {
     @Test
     void closed_and_renamed_files_are_reported() throws Exception {
         run("mount", "-t", "tmpfs", "events", directory.toString());
-        try (var events = new FileEvents()) {
+        try (var events = new FileEvents();
+                var reads = FileEvents.ofReads()) {
             Path read = Files.writeString(directory.resolve("read"), "data");
             events.watch(directory);
+            reads.watch(directory);
             Path draft = Files.writeString(directory.resolve("draft"), Files.readString(read));
             Path saved =
                     Files.move(
@@ -76,12 +78,10 @@ class WrittenFilesTest {
                             Files.createDirectory(directory.resolve("a b")).resolve("saved"));
             var written = new LinkedHashSet<Path>();
             for (FileEvents.Event event : events.read()) {
-                written.add(events.resolve(Objects.requireNonNull(event.written())).orElseThrow());
+                written.add(events.resolve(Objects.requireNonNull(event.file())).orElseThrow());
             }
             assertThat(written).containsExactly(draft, saved);
-            events.reportReads(true);
-            assertThat(read).hasContent("data");
-            assertThat(events.resolve(Objects.requireNonNull(events.read().getFirst().read())))
+            assertThat(reads.resolve(Objects.requireNonNull(reads.read().getFirst().file())))
                     .contains(read);
         } finally {
             run("umount", "--lazy", directory.toString());

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import safekit.core.replication.coverage.WrittenFile;
@@ -21,18 +20,11 @@ import safekit.linux.process.ControlGroup;
 import safekit.linux.sys.ProcFile;
 import safekit.linux.watch.FileEvents;
 
-/**
- * Collects the files that applications write and close between two scans, and a sample of those
- * that they read, on its own thread.
- */
+/** Collects the files that applications write and close between two scans, on its own thread. */
 final class ClosedFiles {
     private static final System.Logger LOG = System.getLogger(ClosedFiles.class.getName());
     private static final int MAX_FILES = 2000;
     private static final int MAX_FILES_PER_DIRECTORY = 50;
-
-    /** After this many, reads are not watched until the next scan, which bounds their cost. */
-    private static final int READS_PER_SCAN = 5000;
-
     private static final int REMEMBERED_PROCESSES = 256;
 
     /** Beyond this rate, events are read in batches, which is cheaper but misses short programs. */
@@ -42,8 +34,6 @@ final class ClosedFiles {
 
     private final Predicate<ControlGroup> isApplication;
     private final Map<FileEvents.Name, Writer> collected = new ConcurrentHashMap<>();
-    private final Map<FileEvents.Name, ControlGroup> readFiles = new ConcurrentHashMap<>();
-    private final AtomicInteger readsLeft = new AtomicInteger();
     private final Map<String, Integer> filesPerDirectory = new ConcurrentHashMap<>();
 
     /** Used by the collecting thread only. */
@@ -78,36 +68,6 @@ final class ClosedFiles {
                         unsupported.getMessage());
             }
         }
-        sampleReads();
-    }
-
-    private void sampleReads() {
-        readsLeft.set(READS_PER_SCAN);
-        if (events != null) {
-            reportReads(events, true);
-        }
-    }
-
-    private static void reportReads(FileEvents source, boolean on) {
-        try {
-            source.reportReads(on);
-        } catch (IOException unmounted) {
-            // The changed mounts are watched anew.
-            LOG.log(System.Logger.Level.DEBUG, "the watch for reads cannot be changed", unmounted);
-        }
-    }
-
-    /** Some of the files that were read since the last call, each with the cgroup of its reader. */
-    Map<String, ControlGroup> takeReads() throws IOException {
-        var files = new HashMap<String, ControlGroup>();
-        for (var each : Map.copyOf(readFiles).entrySet()) {
-            readFiles.remove(each.getKey());
-            started()
-                    .resolve(each.getKey())
-                    .ifPresent(path -> files.put(path.toString(), each.getValue()));
-        }
-        sampleReads();
-        return files;
     }
 
     private FileEvents started() throws IOException {
@@ -146,12 +106,7 @@ final class ClosedFiles {
                     if (reads >= PROMPT_READS_PER_SECOND) {
                         Poll.pause(BATCH_INTERVAL);
                     }
-                    List<FileEvents.Event> batch = source.read();
-                    add(batch);
-                    int sampled = (int) batch.stream().filter(each -> each.read() != null).count();
-                    if (sampled > 0 && readsLeft.addAndGet(-sampled) <= 0) {
-                        reportReads(source, false);
-                    }
+                    add(source.read());
                 }
             }
         } catch (IOException e) {
@@ -165,15 +120,13 @@ final class ClosedFiles {
     private void add(List<FileEvents.Event> batch) {
         batch.stream().map(FileEvents.Event::pid).distinct().forEach(this::identify);
         for (FileEvents.Event event : batch) {
-            FileEvents.Name name = event.written();
+            FileEvents.Name name = event.file();
             Writer writer = recentWriters.get(event.pid());
-            if (writer == null || writer.expiry().hasPassed()) {
-                continue;
-            }
-            if (name != null && reserveRoom(name)) {
+            if (name != null
+                    && writer != null
+                    && !writer.expiry().hasPassed()
+                    && reserveRoom(name)) {
                 collected.put(name, writer);
-            } else if (event.read() != null && readFiles.size() < MAX_FILES) {
-                readFiles.put(event.read(), writer.group());
             }
         }
     }

@@ -44,9 +44,8 @@ public final class CoverageMonitor implements ProblemBoard.Source {
     /** The applications of the modules that are primary here. {@link ClosedFiles} reads it too. */
     private final Map<String, Application> running = new ConcurrentHashMap<>();
 
-    private final ClosedFiles closedFiles =
-            new ClosedFiles(
-                    group -> running.values().stream().anyMatch(each -> each.includes(group)));
+    private final ClosedFiles closedFiles = new ClosedFiles(this::isApplication);
+    private final ReadSample reads = new ReadSample(this::isApplication);
     private final Map<String, Findings> findings = new HashMap<>();
     private Deadline nextScan = Deadline.after(Duration.ZERO);
     private @Nullable MountTable lastMounts;
@@ -113,6 +112,10 @@ public final class CoverageMonitor implements ProblemBoard.Source {
         return problems;
     }
 
+    private boolean isApplication(ControlGroup group) {
+        return running.values().stream().anyMatch(each -> each.includes(group));
+    }
+
     /** A directory that another module replicates counts as covered too. */
     private List<Mirror> mirrors() throws IOException {
         var configs = new TreeMap<String, ModuleConfig>();
@@ -153,7 +156,7 @@ public final class CoverageMonitor implements ProblemBoard.Source {
 
     private void scan(List<Mirror> mirrors, MountTable mounts) throws IOException {
         Map<ControlGroup, List<WrittenFile>> closed = closedFiles.take();
-        Map<String, ControlGroup> read = closedFiles.takeReads();
+        Map<String, ControlGroup> read = reads.next(running.isEmpty() ? List.of() : disks(mounts));
         Map<ControlGroup, List<Long>> members =
                 running.isEmpty() ? Map.of() : ControlGroup.members();
         for (Mirror mirror : mirrors) {
