@@ -62,7 +62,11 @@ public final class DirectoryProposal {
                     .sorted(Comparator.comparing(UsedPath::evidence).thenComparing(UsedPath::path))
                     .forEach(path -> proposal.consider(service, path));
         }
-        return proposal.result(services.stream().allMatch(ObservedService::running));
+        boolean allKnown =
+                !known.isEmpty()
+                        && services.stream()
+                                .allMatch(each -> ServiceAdvice.part(each.name()).isPresent());
+        return proposal.result(services.stream().allMatch(ObservedService::running), allKnown);
     }
 
     private void consider(ObservedService service, UsedPath used) {
@@ -169,7 +173,12 @@ public final class DirectoryProposal {
                 .anyMatch(each -> !each.equals(path) && Paths.contains(each, path));
     }
 
-    private Proposal result(boolean allRunning) {
+    /**
+     * @param allKnown whether templates confirm that there is no further data, as for a reverse
+     *     proxy
+     */
+    private Proposal result(boolean allRunning, boolean allKnown) {
+        boolean lacksData = data.isEmpty() && !allKnown;
         var all = new LinkedHashMap<>(data);
         configuration.forEach(all::putIfAbsent);
         List<String> outermost =
@@ -178,10 +187,10 @@ public final class DirectoryProposal {
         var reasons = new ArrayList<>(outermost.stream().map(all::get).toList());
         reasons.addAll(notReplicated.values());
         sharedData.values().stream().limit(MAX_SHARED_REPORTED).forEach(reasons::add);
-        if (data.isEmpty() && sharedData.isEmpty()) {
+        if (lacksData && sharedData.isEmpty()) {
             reasons.add(phrase("init.data.none"));
         }
-        boolean complete = allRunning && !data.isEmpty() && sharedData.isEmpty();
+        boolean complete = allRunning && !lacksData && sharedData.isEmpty();
         all.keySet().retainAll(outermost);
         return new Proposal(complete ? outermost : List.of(), reasons, all);
     }

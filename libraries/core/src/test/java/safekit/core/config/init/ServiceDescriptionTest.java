@@ -67,4 +67,19 @@ class ServiceDescriptionTest {
                 .map(Checker::resource)
                 .containsExactly("tcp.web_80");
     }
+
+    @Test
+    void only_a_service_with_a_template_may_have_no_data() {
+        var known =
+                new ServiceDescription("nginx", "nginx", List.of("CONFIGURATION=/etc/nginx"))
+                        .directories();
+        var proxy = new ObservedService("nginx", true, "www-data", false, List.of(), List.of());
+        var other = new ObservedService("shop", true, "shop", false, List.of(), List.of());
+        assertThat(DirectoryProposal.of(List.of(proxy), List.of(), _ -> false, known).values())
+                .containsExactly("/etc/nginx");
+        assertThat(
+                        DirectoryProposal.of(List.of(proxy, other), List.of(), _ -> false, known)
+                                .values())
+                .isEmpty();
+    }
 }
