@@ -135,7 +135,7 @@ class FirstStepsTest {
                     .forEach(code -> here.put("K7QF-2M4T-9XWA-B3CD", code.group(1)));
             shown.forEach(each -> assertThat(out).contains(replaced(each)));
         } else {
-            String wanted = String.join("\n", shown) + "\n";
+            String wanted = replaced(String.join("\n", shown)) + "\n";
             Await.until(
                     line + " shows what the page says",
                     PATIENCE,
