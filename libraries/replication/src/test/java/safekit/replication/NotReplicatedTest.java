@@ -22,6 +22,7 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.ReplicatedDirectory.ExcludedPath;
 import safekit.core.config.module.replication.ReplicatedDirectory.ExcludedPattern;
 import safekit.core.config.module.replication.ReplicatedDirectory.Exclusion;
+import safekit.core.config.module.replication.Rfs;
 import safekit.core.config.xml.Source;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.replication.FileId;
@@ -46,7 +47,14 @@ class NotReplicatedTest {
         }
         return Exclusions.of(
                 new ReplicatedDirectory(
-                        "/data", false, 0, false, null, List.of(), all, Source.NOWHERE));
+                        "/data",
+                        false,
+                        0,
+                        false,
+                        Rfs.Commit.WRITE,
+                        List.of(),
+                        all,
+                        Source.NOWHERE));
     }
 
     private static Pair pair(String... texts) throws IOException {

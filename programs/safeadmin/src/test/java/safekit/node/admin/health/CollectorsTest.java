@@ -13,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.config.module.replication.Rfs;
 import safekit.core.config.xml.Source;
 import safekit.core.diagnostics.health.Fact;
 
@@ -42,7 +43,7 @@ class CollectorsTest {
                                         false,
                                         0,
                                         false,
-                                        null,
+                                        Rfs.Commit.WRITE,
                                         List.of(),
                                         List.of(local),
                                         Source.NOWHERE)))
