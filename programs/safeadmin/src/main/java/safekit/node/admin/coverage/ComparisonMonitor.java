@@ -18,6 +18,7 @@ import safekit.core.config.module.replication.Paths;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.core.replication.coverage.StandbyDifferences;
 import safekit.linux.concurrent.Deadline;
@@ -57,6 +58,11 @@ public final class ComparisonMonitor {
         List<String> differing = List.of();
 
         List<Problem> problems = List.of();
+
+        /** Attempts that have failed in a row, and the cause of the last. */
+        int failures;
+
+        String cause = "";
     }
 
     public ComparisonMonitor(DaemonContext context) {
@@ -89,18 +95,26 @@ public final class ComparisonMonitor {
             for (String module : context.modules().configured()) {
                 poll(context.home().module(module), watch(module));
                 problems.addAll(watch(module).problems);
+                // A single failure is usually a change of roles, or a peer that has just become
+                // unreachable.
+                if (watch(module).failures > 1) {
+                    problems.add(failure(SUBJECT + " of " + module, watch(module).cause));
+                }
             }
         } catch (IOException e) {
-            problems.add(failure(e));
+            problems.add(failure(SUBJECT, e.toString()));
         }
         context.board().replace(SUBJECT, problems);
     }
 
-    private static Problem failure(Exception cause) {
-        return ProblemCode.CHECK_FAILED.here().about(SUBJECT).with("error", cause);
+    private static Problem failure(String subject, String cause) {
+        return ProblemCode.CHECK_FAILED.here().about(subject).with("error", cause);
     }
 
     private void poll(ModuleHome module, Watch watch) {
+        if (watch.failures > 0 && !watch.nextRecheck.hasPassed()) {
+            return;
+        }
         try {
             standby.copyPending(module).forEach(line -> LOG.log(System.Logger.Level.INFO, line));
             if (watch.nextRecheck.hasPassed()) {
@@ -109,14 +123,21 @@ public final class ComparisonMonitor {
                     compare(module, watch);
                 }
             }
+            watch.failures = 0;
         } catch (IOException | UncheckedIOException | CommandFailed e) {
-            // Usually the peer is unreachable or older, or a role is changing, all of which status
-            // reports.
+            boolean peerIsOlder =
+                    e instanceof CommandFailed failed
+                            && Refusal.UNKNOWN_OPERATION.isIn(failed.sentence());
+            watch.failures = peerIsOlder ? 1 : watch.failures + 1;
+            watch.cause = e instanceof CommandFailed failed ? failed.sentence() : e.toString();
             LOG.log(
                     System.Logger.Level.WARNING,
                     "{0} cannot be compared with its standby: {1}",
                     module.name(),
-                    e.getMessage());
+                    watch.cause);
+            if (!peerIsOlder) {
+                watch.nextSurvey = Deadline.after(GRACE);
+            }
             watch.nextRecheck = Deadline.after(GRACE);
         }
     }

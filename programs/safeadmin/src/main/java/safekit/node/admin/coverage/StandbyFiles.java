@@ -198,10 +198,12 @@ public record StandbyFiles(DaemonContext context) {
                 return List.of();
             }
             List<String> files = state == ModuleState.PRIM ? Files.readAllLines(list) : List.of();
-            Files.delete(list); // After a failure, the comparison reports the files.
+
             String peer =
                     peerOf(module).orElseThrow(() -> new IOException("the other node is unknown"));
-            return send(peer, asEntries(differing(peer, files)), true);
+            List<String> copied = send(peer, asEntries(differing(peer, files)), true);
+            Files.delete(list);
+            return copied;
         }
     }
 
