@@ -21,11 +21,11 @@ public final class ModuleServices {
         return user == null ? List.of() : user.services();
     }
 
-    /** The {@link #managed} services, and the unit in which a template runs its server. */
+    /** The unit in which a template runs its server, and the {@link #managed} services. */
     public static List<String> started(@Nullable User user) {
         return user == null
                 ? List.of()
-                : Stream.concat(user.services().stream(), user.words(User.REPLACES).stream())
+                : Stream.concat(user.words(User.REPLACES).stream(), user.services().stream())
                         .toList();
     }
 

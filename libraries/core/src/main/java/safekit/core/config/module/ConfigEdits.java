@@ -1,10 +1,13 @@
 package safekit.core.config.module;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import safekit.core.config.IpAddress;
+import safekit.core.config.module.application.User;
+import safekit.core.config.module.replication.Rfs;
 
 /**
  * Edits the text of a valid userconfig.xml that a person may have written. Comments and layout
@@ -53,11 +56,39 @@ public final class ConfigEdits {
                 xml, "rfs", "<replicated dir=\"" + FilledTemplate.escaped(directory) + "\"/>");
     }
 
+    /**
+     * Gives a directory that {@link #withReplicated} has added a commit mode, unless it has one.
+     */
+    public static String withCommit(String xml, String directory, Rfs.Commit commit) {
+        String tag = "<replicated dir=\"" + FilledTemplate.escaped(directory) + "\"";
+        return xml.replaceAll(
+                Pattern.quote(tag) + "(?! commit=)", "$0 commit=\"" + commit.word() + "\"");
+    }
+
+    /** Adds the empty macros SERVICES and HELPERS, with their variables and monitoring. */
+    public static String withServiceLists(String userconfig) {
+        String xml = userconfig;
+        String newline = xml.contains("\r\n") ? "\r\n" : "\n";
+        for (String name : List.of(User.SERVICES, User.HELPERS)) {
+            String macro = "$1<macro name=\"" + name + "\" value=\"\"/>" + newline;
+            xml =
+                    Pattern.compile(NOT_MARKUP + "|([ \\t]*)<service\\s")
+                            .matcher(FilledTemplate.withVariable(xml, name, "%" + name + "%"))
+                            .replaceAll(found -> found.group(1) == null ? "$0" : macro + "$0");
+        }
+        return withChildOfSection(
+                xml, "errd", "<services names=\"%SERVICES%\" class=\"prim\" action=\"restart\"/>");
+    }
+
     /** Adds a checker, and the element {@code <check>} if there is none. */
     public static String withChecker(String xml, String checker) {
-        String added = withChild(xml, "check", checker);
+        return withChildOfSection(xml, "check", checker);
+    }
+
+    private static String withChildOfSection(String xml, String section, String element) {
+        String added = withChild(xml, section, element);
         return added.equals(xml)
-                ? withChild(xml, "service", "<check>\n" + checker.indent(2) + "</check>")
+                ? withChild(xml, "service", "<%s>\n%s</%1$s>".formatted(section, element.indent(2)))
                 : added;
     }
 

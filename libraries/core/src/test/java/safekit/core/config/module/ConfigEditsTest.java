@@ -3,6 +3,7 @@ package safekit.core.config.module;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import safekit.core.config.module.replication.Rfs;
 
 class ConfigEditsTest {
     @Test
@@ -30,5 +31,32 @@ class ConfigEditsTest {
         assertThat(ConfigEdits.withReplicated("<!-- </rfs> --><rfs>\r\n\t</rfs >", "/a & $1"))
                 .isEqualTo(
                         "<!-- </rfs> --><rfs>\r\n\t  <replicated dir=\"/a &amp; $1\"/>\r\n\t</rfs >");
+    }
+
+    @Test
+    void a_directory_keeps_the_commit_mode_that_it_has() {
+        String xml =
+                ConfigEdits.withCommit(
+                        "<replicated dir=\"/a$1\"/><replicated dir=\"/a$12\"/>",
+                        "/a$1",
+                        Rfs.Commit.SYNC);
+
+        assertThat(ConfigEdits.withCommit(xml, "/a$1", Rfs.Commit.WRITE))
+                .isEqualTo("<replicated dir=\"/a$1\" commit=\"sync\"/><replicated dir=\"/a$12\"/>");
+    }
+
+    @Test
+    void the_lists_of_services_are_added_with_their_monitoring() {
+        assertThat(
+                        ConfigEdits.withServiceLists(
+                                "<!-- <service > --><service mode='mirror'><user></user></service>"))
+                .isEqualToIgnoringWhitespace(
+"""
+<!-- <service > --><macro name="SERVICES" value=""/><macro name="HELPERS" value=""/>
+<service mode='mirror'>
+  <user><var name="SERVICES" value="%SERVICES%"/><var name="HELPERS" value="%HELPERS%"/></user>
+  <errd><services names="%SERVICES%" class="prim" action="restart"/></errd>
+</service>
+""");
     }
 }

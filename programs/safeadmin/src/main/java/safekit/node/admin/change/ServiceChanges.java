@@ -1,6 +1,9 @@
 package safekit.node.admin.change;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +25,7 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.replication.Paths;
+import safekit.core.config.module.replication.Rfs;
 import safekit.core.diagnostics.problem.Text;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.coverage.Crontabs;
@@ -40,16 +44,10 @@ record ServiceChanges(DaemonContext context, Call call) {
     Optional<Change> add() throws IOException, CommandFailed {
         ModuleHome module = context.configured(call);
         ModuleConfig config = context.modules().requiredConfig(module.name());
-        User user = userOf(config);
+        User user = userOf(module, config);
         List<String> names =
                 TypedAnswers.services(call.get(ServiceOperations.SERVICE)).stream()
-                        .filter(
-                                name ->
-                                        user.services().stream()
-                                                .noneMatch(
-                                                        each ->
-                                                                User.ident(each)
-                                                                        .equals(User.ident(name))))
+                        .filter(name -> !runs(user, name))
                         .toList();
         if (names.isEmpty()) {
             return Optional.empty();
@@ -88,7 +86,16 @@ record ServiceChanges(DaemonContext context, Call call) {
         return Optional.of(
                 new Change(
                         summary(learned, added),
-                        xml -> withParts(withLists(xml, services, helpers), directories, learned),
+                        xml ->
+                                withParts(
+                                        withLists(
+                                                user.servicesVariable().isPresent()
+                                                        ? xml
+                                                        : ConfigEdits.withServiceLists(xml),
+                                                services,
+                                                helpers),
+                                        directories,
+                                        learned),
                         next -> ModuleServices.managed(next.user()).equals(services),
                         true,
                         preparation.scripts(),
@@ -97,6 +104,15 @@ record ServiceChanges(DaemonContext context, Call call) {
                             preparation.supply(context, peer, directories, call);
                             preparation.apply(module, call);
                         }));
+    }
+
+    /** A wrapper such as postgresql stands for its instances. */
+    private static boolean runs(User user, String name) {
+        return ModuleServices.started(user).stream()
+                        .map(User::ident)
+                        .anyMatch(User.ident(name)::equals)
+                || user.words(User.REPLACES).stream()
+                        .anyMatch(each -> each.startsWith(name.replace(".service", "") + "@"));
     }
 
     private static String withParts(
@@ -108,7 +124,14 @@ record ServiceChanges(DaemonContext context, Call call) {
                     ConfigEdits.withChecker(
                             xml, preparation.checker(Objects.requireNonNull(TcpPort.parse(port))));
         }
-        return preparation.addTo(xml, true);
+        xml = preparation.addTo(xml, true);
+        if (FilledTemplate.commit(xml) == Rfs.Commit.SYNC) {
+            // Unlike the module's database, this service may never sync what it has acknowledged.
+            for (String directory : directories) {
+                xml = ConfigEdits.withCommit(xml, directory, Rfs.Commit.WRITE);
+            }
+        }
+        return xml;
     }
 
     private static String summary(LearnedServices learned, List<String> added) {
@@ -164,8 +187,9 @@ record ServiceChanges(DaemonContext context, Call call) {
     }
 
     Change remove() throws IOException, CommandFailed {
-        ModuleConfig config = context.modules().requiredConfig(context.configured(call).name());
-        User user = userOf(config);
+        ModuleHome module = context.configured(call);
+        ModuleConfig config = context.modules().requiredConfig(module.name());
+        User user = userOf(module, config);
         String name =
                 context.modules()
                         .requiredService(call.module(), call.get(ServiceOperations.SERVICE));
@@ -173,8 +197,8 @@ record ServiceChanges(DaemonContext context, Call call) {
         removed.add(name);
         List<String> services =
                 user.services().stream().filter(each -> !removed.contains(each)).toList();
-        if (services.isEmpty()) {
-            throw new CommandFailed(Code.CONFLICT, name + " is the module's only service")
+        if (!user.services().contains(name) || (services.isEmpty() && !hasOwnServer(module))) {
+            throw new CommandFailed(Code.CONFLICT, name + " is the module's main service")
                     .advise(
                             "to run it without SafeKit, use %s",
                             "safekit module release -m " + call.module());
@@ -186,8 +210,7 @@ record ServiceChanges(DaemonContext context, Call call) {
                             "cron jobs in %s run only where %s does"
                                     .formatted(String.join(", ", crontabs), name))
                     .advise(
-                            "first replace that name there with %s, on both nodes"
-                                    .formatted(services.getFirst()));
+                            "first remove those jobs, or name another of the module's services there, on both nodes");
         }
         List<String> helpers =
                 user.words(User.HELPERS).stream().filter(services::contains).toList();
@@ -213,14 +236,29 @@ record ServiceChanges(DaemonContext context, Call call) {
                 true);
     }
 
-    private User userOf(ModuleConfig config) throws CommandFailed {
+    /** Whether the scripts run a template's server or agents, and then any further services. */
+    private static boolean hasOwnServer(ModuleHome module) throws IOException {
+        for (String action : List.of("start", "stop")) {
+            Path script = module.userBin().resolve(action + "_prim");
+            if (!Files.exists(module.userBin().resolve(action + "-services"))
+                    || !Files.exists(script)
+                    || !Files.readString(script, StandardCharsets.ISO_8859_1)
+                            .matches("(?s).*" + action + "[-_]services.*")) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private User userOf(ModuleHome module, ModuleConfig config) throws IOException, CommandFailed {
         User user = config.user();
-        if (user == null || user.servicesVariable().isEmpty()) {
+        if (user == null || (user.servicesVariable().isEmpty() && !hasOwnServer(module))) {
             throw new CommandFailed(
                             Code.UNSUPPORTED,
                             "the scripts of %s run no list of services".formatted(call.module()))
                     .advise(
-                            "release the module with %s, then protect all services together with %s",
+                            "if it is from an older mariadb.safe or postgresql.safe, run %s. Otherwise run %s, then protect all services together with %s",
+                            "safekit module update -m " + call.module(),
                             "safekit module release -m " + call.module(),
                             "safekit init --services LIST");
         }

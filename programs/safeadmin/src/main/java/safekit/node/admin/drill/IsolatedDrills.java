@@ -284,10 +284,11 @@ final class IsolatedDrills {
     private static List<String> probesOf(ModuleHome module) throws IOException {
         ModuleConfig config = ActiveConfig.read(module);
         Stream<String> scripts =
-                Scripts.find(module.userBin(), SandboxFindings.SCRIPT) != null
-                        ? Stream.of(SandboxFindings.SCRIPT)
-                        : SameApplication.probedServices(module).stream()
-                                .map(each -> SandboxFindings.SERVICE + each.service());
+                Stream.concat(
+                        Stream.of(SandboxFindings.SCRIPT)
+                                .filter(each -> Scripts.find(module.userBin(), each) != null),
+                        SameApplication.probedServices(module).stream()
+                                .map(each -> SandboxFindings.SERVICE + each.service()));
         return Stream.concat(scripts, SameApplication.pages(config).stream().map(Checker::resource))
                 .toList();
     }

@@ -2,6 +2,7 @@ package safekit.node.admin.sandbox;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -92,9 +93,13 @@ public final class SameApplication {
                 unfit);
     }
 
-    /** A module's own probe takes the place of those of its services. */
+    /**
+     * A module's own probe takes the place of those of its services, unless it is that of a
+     * database template.
+     */
     public static List<ServiceTemplate> probedServices(ModuleHome module) throws IOException {
         return Scripts.find(module.userBin(), SandboxFindings.SCRIPT) != null
+                        && !Files.exists(module.userBin().resolve("unit"))
                 ? List.of()
                 : ModuleServices.managed(ActiveConfig.read(module).user()).stream()
                         .flatMap(each -> ServiceTemplate.of(module.home(), each).stream())

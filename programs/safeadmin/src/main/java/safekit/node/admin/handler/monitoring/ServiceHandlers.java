@@ -70,11 +70,18 @@ public record ServiceHandlers(DaemonContext context) {
 
     private Map<String, String> checks(String module, ModuleConfig config, String service)
             throws IOException {
-        boolean isAlone = ModuleServices.started(config.user()).size() == 1;
+        List<String> services = ModuleServices.started(config.user());
+        // A template does not name its checkers after the unit of its server.
+        boolean isMain =
+                services.size() == 1 || !ModuleServices.managed(config.user()).contains(service);
         var values = new TreeMap<String, String>();
         for (Checker each : config.checkers()) {
             if (each.resource().matches("(tcp|http|custom)\\..*")
-                    && (isAlone || User.isCheckerOf(service, each.ident()))) {
+                    && services.stream()
+                            .filter(owner -> User.isCheckerOf(owner, each.ident()))
+                            .findFirst()
+                            .map(service::equals)
+                            .orElse(isMain)) {
                 values.put(
                         each.resource(),
                         context.calls().text(module, "get", each.resource()).strip());
