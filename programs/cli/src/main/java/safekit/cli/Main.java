@@ -100,6 +100,7 @@ public final class Main {
                         .forEach(System.out::println);
             }
             case "--version" -> {
+                warnAboutRest(arguments);
                 String version = Main.class.getPackage().getImplementationVersion();
                 System.out.println(
                         "SafeKit " + Objects.requireNonNullElse(version, "(unpackaged)"));
@@ -108,6 +109,7 @@ public final class Main {
                 if (Help.isAsked(arguments)) {
                     System.out.print(Help.text(arguments));
                 } else if (arguments.getFirst().equals("-p")) {
+                    warnAboutRest(arguments);
                     printVariables(safe, var);
                 } else {
                     return execute(safe, var, arguments);
@@ -115,6 +117,13 @@ public final class Main {
             }
         }
         return 0;
+    }
+
+    private static void warnAboutRest(List<String> arguments) {
+        if (arguments.size() > 1) {
+            System.err.println(
+                    "Warning: the arguments after " + arguments.getFirst() + " have no effect");
+        }
     }
 
     /** Prints the shell assignments of {@code safekit -p}. */

@@ -56,7 +56,9 @@ public final class SafeEnc {
             if (word.matches("-e|-encrypt|-d|-decrypt")) {
                 options.put(word.substring(0, 2), "");
             } else if (word.matches("-infile|-outfile") && rest.hasNext()) {
-                options.put(word, rest.next());
+                if (options.put(word, rest.next()) != null) {
+                    System.err.println("Warning: only the last " + word + " counts");
+                }
             } else {
                 return null;
             }

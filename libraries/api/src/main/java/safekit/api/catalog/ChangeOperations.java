@@ -81,7 +81,7 @@ public final class ChangeOperations {
                     .add();
 
     public static final Operation<ChangePlan> UPDATE =
-            change("module update", KEEP, REPLACE_FILES, UNDO, ModuleOperations.FORCE)
+            change("module update", KEEP, REPLACE_FILES, UNDO, SOURCE, ModuleOperations.FORCE)
                     .summary("update a module to the current version of its template")
                     .description(
                             "It shows the differences, keeps your values and edits or names the conflict, then proceeds like module apply.")
@@ -97,7 +97,7 @@ public final class ChangeOperations {
                     .add();
 
     public static final Operation<ChangePlan> SET_MACRO =
-            change("module set-macro", MACROS, ModuleOperations.FORCE)
+            change("module set-macro", MACROS, SOURCE, ModuleOperations.FORCE)
                     .summary("change macros of a module, such as the answers given to init")
                     .description(
                             "It edits userconfig.xml, then proceeds like module apply. If a value changes, it restarts the application.")
@@ -107,7 +107,12 @@ public final class ChangeOperations {
                     .add();
 
     public static final Operation<ChangePlan> ADD_DIRECTORY =
-            change("module add-directory", DIRECTORY, MORE_DIRECTORIES, SOURCE)
+            change(
+                            "module add-directory",
+                            DIRECTORY,
+                            MORE_DIRECTORIES,
+                            SOURCE,
+                            ModuleOperations.FORCE)
                     .summary("add a replicated directory to a mirror")
                     .description(
                             "It edits userconfig.xml, then proceeds like module apply. The files are copied from the node that has them, which becomes primary.")

@@ -61,6 +61,17 @@ public final class BucketArguments {
         return access;
     }
 
+    /**
+     * For a call that names no bucket. Keys are left out, because they come from the environment.
+     */
+    public static void warnIgnored(Call call) {
+        call.warnIgnored(
+                "without a bucket",
+                BucketOptions.ENDPOINT,
+                BucketOptions.REGION,
+                BucketOptions.PROXY);
+    }
+
     private static String value(Call call, Parameter<String> parameter, String stored) {
         String typed = call.text(parameter).strip();
         return typed.isEmpty() ? stored : typed;

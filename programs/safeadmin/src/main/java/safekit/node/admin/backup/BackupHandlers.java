@@ -183,6 +183,9 @@ public final class BackupHandlers {
         require(
                 password.matches("\\P{Cntrl}+") && password.equals(password.strip()),
                 "the password has a control character, or a space at one end");
+        if (!isBucket) {
+            BucketArguments.warnIgnored(call);
+        }
         return new BackupStore.Settings(
                 plan,
                 password,

@@ -60,6 +60,7 @@ final class Restore {
         Restic restic = restic(call);
         Snapshot snapshot = restic.find(call.get(BackupOperations.BACKUP).strip());
         if (call.has(BackupOperations.TARGET)) {
+            call.warnIgnored("with --to", BackupOperations.WORK);
             toDirectory(restic, snapshot, call);
             return;
         }

@@ -199,6 +199,11 @@ public final class ChangeHandlers {
                                 .filter(each -> named == null || named.equals(each.getValue()))
                                 .anyMatch(each -> address.equals(IpAddress.parse(each.getKey())));
         if (isDone.test(active)) {
+            String other = call.text(ChangeOperations.REPLACE).strip();
+            if (addresses(active).containsKey(other) && !address.equals(IpAddress.parse(other))) {
+                call.warnIgnored(
+                        "because the module has both addresses already", ChangeOperations.REPLACE);
+            }
             return ChangePlan.unchanged(call.module());
         }
         String old = replaced(addresses(active).keySet(), call);
@@ -259,7 +264,9 @@ public final class ChangeHandlers {
             if (pair.length != 2) {
                 throw invalid("--set needs NAME=VALUE, not '%s'".formatted(setting));
             }
-            typed.put(pair[0].strip(), pair[1]);
+            if (typed.put(pair[0].strip(), pair[1]) != null) {
+                call.warnRepeated(pair[0].strip());
+            }
         }
         ModuleConfig active = active(call);
         var macros =
@@ -328,7 +335,7 @@ public final class ChangeHandlers {
     private ChangePlan run(@Nullable Change change, Call call) throws IOException, CommandFailed {
         var review = new ChangeReview(context, call);
         if (call.has(Common.DRY_RUN)) {
-            return review.plan(change);
+            return plan(review, change, call);
         }
         if (!call.has(ChangeOperations.YES)) {
             throw invalid(
@@ -339,7 +346,7 @@ public final class ChangeHandlers {
                     .advise("%s shows that job", "safekit job list");
         }
         try {
-            ChangePlan plan = review.plan(change);
+            ChangePlan plan = plan(review, change, call);
             if (change != null) {
                 change.preparation().run(call);
             }
@@ -349,6 +356,23 @@ public final class ChangeHandlers {
         } finally {
             changing.remove(call.module());
         }
+    }
+
+    private static ChangePlan plan(ChangeReview review, @Nullable Change change, Call call)
+            throws IOException, CommandFailed {
+        ChangePlan plan = review.plan(change);
+        if (plan.source() == null) {
+            call.warnIgnored(
+                    "unless a mirror that has run gets a directory. For a first start, give it to safekit module start",
+                    ChangeOperations.SOURCE);
+        }
+        if (plan.active().isEmpty()
+                && plan.stops().isEmpty()
+                && !String.valueOf(call.get(ChangeOperations.TIMEOUT))
+                        .equals(ChangeOperations.TIMEOUT.defaultValue())) {
+            call.warnIgnored("because nothing is restarted", ChangeOperations.TIMEOUT);
+        }
+        return plan;
     }
 
     private static CommandFailed invalid(String message) {

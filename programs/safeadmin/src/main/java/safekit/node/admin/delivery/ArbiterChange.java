@@ -68,6 +68,7 @@ public record ArbiterChange(DaemonContext context, Buckets buckets) {
         Arbiter before = mirror.heart().arbiter();
         boolean isNew = before == null || !before.name().equals(arbiter);
         if (bucket == null) {
+            BucketArguments.warnIgnored(call);
             check.requireSupport(List.of(arbiter));
         } else if (!isNew) {
             NodeSession.Opener sessions = context.client().sessions(call);
@@ -98,6 +99,7 @@ public record ArbiterChange(DaemonContext context, Buckets buckets) {
         String before = current == null ? "" : current.name();
         String typed = call.get(ArbiterOperations.NODE);
         if (!BucketUrl.isMeant(typed)) {
+            BucketArguments.warnIgnored(call);
             return Comparison.of(Map.of("arbiter", before), Map.of("arbiter", typed), Set.of());
         }
         String url = BucketArguments.url(typed).toString();

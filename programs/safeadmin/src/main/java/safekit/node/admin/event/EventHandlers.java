@@ -33,6 +33,9 @@ public record EventHandlers(EventBus bus, Modules modules) {
     private void events(Call call, Consumer<Event> items) throws IOException, CommandFailed {
         String module = call.text(Common.OPTIONAL_MODULE);
         Predicate<Event> filter = filter(module, types(call), call.has(EventOperations.VERBOSE));
+        if (!types(call).contains(Event.Type.LOG)) {
+            call.warnIgnored("without events of the type log", EventOperations.VERBOSE);
+        }
         // A module may exist only on other nodes.
         if (!module.isEmpty() && bus.buffer().current(e -> module.equals(e.module())).isEmpty()) {
             var _ = modules.required(module);

@@ -179,6 +179,9 @@ record SenderHandlers(Home home, SenderService service, NodeClient client) {
     private void credentials(Call call) throws IOException {
         String user = call.text(NotificationOperations.LOGIN);
         String password = call.text(NotificationOperations.PASSWORD);
+        if (user.isEmpty()) {
+            call.warnIgnored("without --login", NotificationOperations.PASSWORD);
+        }
         String encrypted = user.isEmpty() ? "" : new Tools(home).encrypt(password);
         new LocalTargets(home).setLogin(new LocalTargets.Login(user, encrypted));
         Spool.Settings _ = service.apply();

@@ -118,6 +118,9 @@ record TargetArguments(Call call, @Nullable Target old, Encryption secrets) {
         Mail former =
                 known != null ? known : new Mail("", 0, Mail.STARTTLS, "", List.of(), "", "", "");
         String protocol = given(PROTOCOL, former.protocol());
+        if (protocol.equals(Mail.PLAIN)) {
+            call.warnIgnored("without TLS", CA_FILE);
+        }
         String user = given(LOGIN, former.user());
         boolean keepsPort =
                 known != null && protocol.equals(Mail.TLS) == former.protocol().equals(Mail.TLS);
@@ -168,6 +171,9 @@ record TargetArguments(Call call, @Nullable Target old, Encryption secrets) {
         String origin = call.has(URL) ? origin(call.get(URL).strip()) : former.origin();
         String proxy = TargetRules.proxy(given(PROXY, former.proxy()));
         String ca = ca(former.ca());
+        if (origin.startsWith("http://")) {
+            call.warnIgnored("without TLS", CA_FILE);
+        }
         checkKeys(call.text(SECRET).strip(), call.text(TOKEN).strip());
         return new Webhook(
                 format,

@@ -175,6 +175,29 @@ public final class Call implements ForwardingReporter {
         warn("Warning: ", text);
     }
 
+    /**
+     * Warns about those of these options that were given. A refusal would break existing scripts.
+     *
+     * @param reason completes "has no effect"
+     */
+    public void warnIgnored(String reason, Parameter<?>... options) {
+        for (Parameter<?> each : options) {
+            if (operation().parameters().contains(each)
+                    && has(each)
+                    && !get(each).toString().isBlank()) {
+                warnWithLabel(
+                        (each.option().isEmpty() ? each.key() : each.option())
+                                + " has no effect "
+                                + reason);
+            }
+        }
+    }
+
+    /** For a name that a list of assignments has twice. The values may be secret. */
+    public void warnRepeated(String name) {
+        warnWithLabel(name + " is given more than once, and only the last value counts");
+    }
+
     /** Prints advice for the command line, which is not among the {@link #warnings}. */
     public void hint(String text) {
         reporter.warn(text);

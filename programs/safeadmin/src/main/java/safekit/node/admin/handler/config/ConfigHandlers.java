@@ -5,6 +5,7 @@ import safekit.api.CommandFailed;
 import safekit.api.catalog.ModuleOperations;
 import safekit.api.config.ConfigCheck;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.service.Mode;
 import safekit.node.admin.configure.ConfigRequest;
 import safekit.node.admin.configure.Configurator;
 import safekit.node.admin.configure.Installer;
@@ -41,6 +42,18 @@ public record ConfigHandlers(
     private void configure(Call call) throws IOException, CommandFailed {
         String module = call.module();
         String peer = call.find(ModuleOperations.PEER);
+        ModuleConfig next =
+                peer == null
+                        ? null
+                        : Configuration.readable(
+                                new Modules(home).required(module), call.environment());
+        if (next != null && next.mode() != Mode.MIRROR) {
+            call.warnIgnored("unless the module is a mirror", ModuleOperations.PEER);
+            peer = null;
+        }
+        if (call.has(ModuleOperations.FORCE)) {
+            call.warnIgnored("with --force", ModuleOperations.STRICT);
+        }
         deliveries.beforeLocalChange(module);
         boolean isStrict = ModuleOperations.isStrict(call.arguments());
         var request =

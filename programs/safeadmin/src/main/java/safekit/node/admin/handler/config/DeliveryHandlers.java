@@ -63,6 +63,9 @@ public record DeliveryHandlers(DaemonContext context, DeliveryReceiver receiver)
                             "name them with -H, as in %s",
                             "safekit -H \"*\" -E " + Modules.valid(module));
         }
+        if (call.has(ModuleOperations.FORCE)) {
+            call.warnIgnored("with --force", ModuleOperations.STRICT);
+        }
         var coordinator = new ModuleDelivery(context);
         String named = call.get(Common.NODES);
         List<String> nodes =

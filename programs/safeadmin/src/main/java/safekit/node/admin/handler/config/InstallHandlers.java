@@ -98,6 +98,8 @@ public record InstallHandlers(
             for (Map.Entry<String, Integer> entry : context.modules().installed().entrySet()) {
                 name = entry.getValue() == id ? entry.getKey() : name;
             }
+        } else {
+            call.warnIgnored("with -m", ModuleOperations.ID);
         }
         ModuleConfig config = null;
         if (name != null) {

@@ -39,6 +39,7 @@ public record AllNodesHandlers(DaemonContext context) {
             startFrom(source, known, nodes, call);
             return;
         }
+        call.warnIgnored("without replicated directories", ControlOperations.SOURCE);
         var run = new Run(ControlPlan.start(known), call);
         run.onEach(
                 node -> {
@@ -80,6 +81,9 @@ public record AllNodesHandlers(DaemonContext context) {
             String source, ControlPlan.Situation known, NodeControl nodes, Call call)
             throws CommandFailed {
         var run = new Run(ControlPlan.startFrom(source, known), call);
+        if (known.where(each -> each.copy() == Condition.Copy.NEW).isEmpty()) {
+            call.warnIgnored("after the first resync", ControlOperations.DISCARD_OTHER);
+        }
         int seconds = call.get(ControlOperations.NODE_TIMEOUT);
         // A node that was started without a role is waiting, and accepts one only after a stop.
         List<String> waiting =

@@ -1,6 +1,7 @@
 package safekit.node.admin.handler.control;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.ZoneId;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -8,6 +9,7 @@ import safekit.api.catalog.ControlOperations;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
+import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.node.admin.context.DaemonContext;
@@ -17,6 +19,7 @@ import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.RunningModule;
 import safekit.node.admin.supervision.StartMark;
 import safekit.node.home.ModuleHome;
+import safekit.node.store.GenerationFile;
 
 /** Starts and restarts modules, and switches them over. */
 public record StartHandlers(DaemonContext context) {
@@ -66,6 +69,18 @@ public record StartHandlers(DaemonContext context) {
         Command command = start.command();
         if (command != Command.start) {
             new ModuleCommands(context).requireMirror(name, command.name());
+            ModuleConfig config = context.modules().readable(name);
+            if (config != null && config.directories().isEmpty()) {
+                call.warnIgnored(
+                        "without replicated directories",
+                        ControlOperations.FULLSYNC,
+                        ControlOperations.DISCARD,
+                        ControlOperations.SINCE);
+            } else if (start.discard()
+                    && Files.exists(module.generationSlots())
+                    && GenerationFile.read(module.generationSlots()).held() != 0) {
+                call.warnIgnored("after the first resync", ControlOperations.DISCARD);
+            }
         }
         context.stops().awaitEnd(name, command.name(), call);
         new Transition(context, call).expect(DisplayState::isReady);

@@ -35,6 +35,7 @@ public record StateHandlers(DaemonContext context, SharedStates sharedStates) {
 
     private StateReport state(Call call) throws IOException, CommandFailed {
         if (call.has(MonitoringOperations.QUIET)) {
+            call.warnIgnored("with -lq", MonitoringOperations.VERBOSE);
             return stateWord(call);
         }
         boolean verbose = call.has(MonitoringOperations.VERBOSE);
@@ -152,6 +153,7 @@ public record StateHandlers(DaemonContext context, SharedStates sharedStates) {
         if (context.runs(name)) {
             context.askModule(call, name, "set", resource, value, call.author(), logging(call));
         } else if (ResourceLimit.admits(assigned(name), resource)) {
+            call.warnIgnored("while the module is stopped", MonitoringOperations.ALWAYS_LOG);
             context.records().setResource(name, resource, value, call.author());
         } else {
             throw new CommandFailed(Code.CONFLICT, ResourceLimit.refusal(name));
@@ -165,6 +167,7 @@ public record StateHandlers(DaemonContext context, SharedStates sharedStates) {
     /** Whether the module process is to log the assignment, in the words of its protocol. */
     private static String logging(Call call) {
         if (call.has(MonitoringOperations.NO_LOG)) {
+            call.warnIgnored("with -n", MonitoringOperations.ALWAYS_LOG);
             return "no";
         }
         return call.has(MonitoringOperations.ALWAYS_LOG) ? "yes" : "default";

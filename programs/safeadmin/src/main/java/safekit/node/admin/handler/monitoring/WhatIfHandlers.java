@@ -47,9 +47,9 @@ public record WhatIfHandlers(DaemonContext context) {
                     Code.CONFLICT, "the module %s is not configured".formatted(home.name()));
         }
         Map<ResourcePattern, String> assumed =
-                assignments(call.find(MonitoringOperations.ASSUMED), false);
+                assignments(call, call.find(MonitoringOperations.ASSUMED), false);
         Map<ResourcePattern, String> remote =
-                assignments(call.find(MonitoringOperations.ASSUMED_REMOTE), true);
+                assignments(call, call.find(MonitoringOperations.ASSUMED_REMOTE), true);
         if (!remote.isEmpty() && config.mode() != Mode.MIRROR) {
             throw new CommandFailed(Code.UNSUPPORTED, "--remote is for mirror modules only");
         }
@@ -110,7 +110,7 @@ public record WhatIfHandlers(DaemonContext context) {
 
     /** Parses the {@code class.id=value} words of an option. */
     private static Map<ResourcePattern, String> assignments(
-            @Nullable List<String> given, boolean remote) throws CommandFailed {
+            Call call, @Nullable List<String> given, boolean remote) throws CommandFailed {
         Map<ResourcePattern, String> values = new LinkedHashMap<>();
         for (String each : given == null ? List.<String>of() : given) {
             int sign = each.indexOf('=');
@@ -122,9 +122,10 @@ public record WhatIfHandlers(DaemonContext context) {
                         "'%s' is not an assignment, expected class.id=value, such as tcp.web=down"
                                 .formatted(each));
             }
-            values.put(
-                    new ResourcePattern(remote, pattern.resourceClass(), pattern.id()),
-                    each.substring(sign + 1));
+            var resource = new ResourcePattern(remote, pattern.resourceClass(), pattern.id());
+            if (values.put(resource, each.substring(sign + 1)) != null) {
+                call.warnRepeated(each.substring(0, sign));
+            }
         }
         return values;
     }

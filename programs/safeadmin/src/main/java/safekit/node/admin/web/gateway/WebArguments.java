@@ -93,8 +93,9 @@ final class WebArguments {
                     Code.TOO_LARGE,
                     "%s is longer than %d characters".formatted(key, MAX_TEXT_LENGTH));
         }
-        // A flag is set by its presence, so discard=false would discard.
-        if (parameter.type() == Parameter.Type.FLAG && !value.equals("on")) {
+        // A flag is set by its presence, so discard=false would discard. The CLI sends
+        // discard=discard.
+        if (parameter.type() == Parameter.Type.FLAG && !value.equals("on") && !value.equals(key)) {
             throw invalid("%s takes only the value on".formatted(key))
                     .advise("leave it out to turn it off");
         }

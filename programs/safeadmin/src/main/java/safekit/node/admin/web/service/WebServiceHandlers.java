@@ -38,6 +38,9 @@ public record WebServiceHandlers(
                     Problem.Code.INVALID_ARGUMENT, "--http and --https exclude each other");
         }
         String password = call.find(WebOperations.PASSWORD);
+        if (password == null) {
+            call.warnIgnored("without -passwd", WebOperations.NAME);
+        }
         if (call.has(WebOperations.RCMD_PASSWORD) || call.has(WebOperations.RCMD_USER)) {
             call.warn(
                     "-rcmdpasswd and -rcmduser are not needed and are ignored: the nodes"
