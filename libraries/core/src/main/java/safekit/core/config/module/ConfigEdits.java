@@ -57,12 +57,16 @@ public final class ConfigEdits {
     }
 
     /**
-     * Gives a directory that {@link #withReplicated} has added a commit mode, unless it has one.
+     * Keeps a directory from inheriting {@code commit="sync"}, which suits only programs that sync
+     * what they acknowledge.
      */
-    public static String withCommit(String xml, String directory, Rfs.Commit commit) {
+    public static String withSafeCommit(String xml, String directory) {
+        if (FilledTemplate.commit(xml) != Rfs.Commit.SYNC) {
+            return xml;
+        }
         String tag = "<replicated dir=\"" + FilledTemplate.escaped(directory) + "\"";
         return xml.replaceAll(
-                Pattern.quote(tag) + "(?! commit=)", "$0 commit=\"" + commit.word() + "\"");
+                Pattern.quote(tag) + "(?![^>]*\\scommit\\s*=)", "$0 commit=\"write\"");
     }
 
     /** Adds the empty macros SERVICES and HELPERS, with their variables and monitoring. */

@@ -2,8 +2,8 @@ package safekit.core.config.module;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import safekit.core.config.module.replication.Rfs;
 
 class ConfigEditsTest {
     @Test
@@ -34,15 +34,14 @@ class ConfigEditsTest {
     }
 
     @Test
-    void a_directory_keeps_the_commit_mode_that_it_has() {
+    void a_directory_inherits_no_sync_mode_but_keeps_its_own() {
         String xml =
-                ConfigEdits.withCommit(
-                        "<replicated dir=\"/a$1\"/><replicated dir=\"/a$12\"/>",
-                        "/a$1",
-                        Rfs.Commit.SYNC);
+                "<rfs commit='sync'><replicated dir=\"/a$1\"@/><replicated dir=\"/a$12\" image='1G' commit='sync'/>";
 
-        assertThat(ConfigEdits.withCommit(xml, "/a$1", Rfs.Commit.WRITE))
-                .isEqualTo("<replicated dir=\"/a$1\" commit=\"sync\"/><replicated dir=\"/a$12\"/>");
+        assertThat(
+                        Stream.of("/a$1", "/a$12")
+                                .reduce(xml.replace("@", ""), ConfigEdits::withSafeCommit))
+                .isEqualTo(xml.replace("@", " commit=\"write\""));
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -43,10 +44,13 @@ import safekit.node.admin.install.Template;
 import safekit.node.admin.install.TemplateOrigins;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
+import safekit.node.errd.ModuleServices;
 import safekit.node.home.ModuleHome;
 
 /** Handles the {@link ChangeOperations}. Thread-safe. */
 public final class ChangeHandlers {
+    private static final String STOP_SERVICES = "bin/stop-services";
+
     private final DaemonContext context;
     private final TemplateOrigins origins;
     private final Set<String> changing = ConcurrentHashMap.newKeySet();
@@ -127,6 +131,17 @@ public final class ChangeHandlers {
                                                         Code.UNSUPPORTED,
                                                         call.module()
                                                                 + " was not made from one of SafeKit's generic or published templates"));
+        if (undo
+                && hasAddedServices(call)
+                && wanted.origin().files().containsKey(STOP_SERVICES)
+                && wanted.latest().text(STOP_SERVICES).isEmpty()) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "the earlier scripts cannot run the services that were added since")
+                    .advise(
+                            "first run %s",
+                            "safekit module remove-service SERVICE -m " + call.module());
+        }
         var choices =
                 new TemplateUpdate.Choices(
                         Objects.requireNonNullElse(call.find(ChangeOperations.KEEP), List.of()),
@@ -296,15 +311,18 @@ public final class ChangeHandlers {
         if (added.isEmpty()) {
             return ChangePlan.unchanged(call.module());
         }
+        BinaryOperator<String> edit =
+                hasAddedServices(call)
+                        ? (xml, path) ->
+                                ConfigEdits.withSafeCommit(
+                                        ConfigEdits.withReplicated(xml, path), path)
+                        : ConfigEdits::withReplicated;
         return run(
                 new Change(
                         added.stream()
                                 .map(each -> each + " becomes a replicated directory.")
                                 .collect(Collectors.joining("\n")),
-                        xml ->
-                                added.stream()
-                                        .map(Path::toString)
-                                        .reduce(xml, ConfigEdits::withReplicated),
+                        xml -> added.stream().map(Path::toString).reduce(xml, edit),
                         config -> FreedDirectories.of(config).containsAll(added),
                         false),
                 call);
@@ -323,6 +341,12 @@ public final class ChangeHandlers {
             throw invalid(path + " is not a directory");
         }
         return path.normalize();
+    }
+
+    /** Whether the module runs services beside the server of its template. */
+    private boolean hasAddedServices(Call call) throws IOException, CommandFailed {
+        return !ModuleServices.managed(active(call).user()).isEmpty()
+                && ServiceChanges.hasOwnServer(context.configured(call));
     }
 
     private ModuleConfig active(Call call) throws IOException, CommandFailed {

@@ -25,7 +25,6 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.replication.Paths;
-import safekit.core.config.module.replication.Rfs;
 import safekit.core.diagnostics.problem.Text;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.coverage.Crontabs;
@@ -45,10 +44,12 @@ record ServiceChanges(DaemonContext context, Call call) {
         ModuleHome module = context.configured(call);
         ModuleConfig config = context.modules().requiredConfig(module.name());
         User user = userOf(module, config);
-        List<String> names =
-                TypedAnswers.services(call.get(ServiceOperations.SERVICE)).stream()
-                        .filter(name -> !runs(user, name))
-                        .toList();
+        var names = new ArrayList<String>();
+        for (String name : TypedAnswers.services(call.get(ServiceOperations.SERVICE))) {
+            if (!runs(user, name)) {
+                names.add(name);
+            }
+        }
         if (names.isEmpty()) {
             return Optional.empty();
         }
@@ -70,7 +71,8 @@ record ServiceChanges(DaemonContext context, Call call) {
         List<String> helpers =
                 Stream.concat(
                                 user.words(User.HELPERS).stream(),
-                                LearnedServices.helpers(services).stream().filter(added::contains))
+                                LearnedServices.helpers(services, hasOwnServer(module)).stream()
+                                        .filter(added::contains))
                         .toList();
         List<String> directories =
                 learned.directories().candidates().keySet().stream()
@@ -107,12 +109,13 @@ record ServiceChanges(DaemonContext context, Call call) {
     }
 
     /** A wrapper such as postgresql stands for its instances. */
-    private static boolean runs(User user, String name) {
-        return ModuleServices.started(user).stream()
-                        .map(User::ident)
-                        .anyMatch(User.ident(name)::equals)
-                || user.words(User.REPLACES).stream()
-                        .anyMatch(each -> each.startsWith(name.replace(".service", "") + "@"));
+    private static boolean runs(User user, String name) throws IOException {
+        List<String> started = ModuleServices.started(user).stream().map(User::ident).toList();
+        List<String> own = user.words(User.REPLACES).stream().map(User::ident).toList();
+        return started.contains(User.ident(name))
+                || (!own.isEmpty()
+                        && ResolvedService.of(Systemctl.SYSTEM, name).allUnits().stream()
+                                .anyMatch(each -> own.contains(User.ident(each.id()))));
     }
 
     private static String withParts(
@@ -124,14 +127,8 @@ record ServiceChanges(DaemonContext context, Call call) {
                     ConfigEdits.withChecker(
                             xml, preparation.checker(Objects.requireNonNull(TcpPort.parse(port))));
         }
-        xml = preparation.addTo(xml, true);
-        if (FilledTemplate.commit(xml) == Rfs.Commit.SYNC) {
-            // Unlike the module's database, this service may never sync what it has acknowledged.
-            for (String directory : directories) {
-                xml = ConfigEdits.withCommit(xml, directory, Rfs.Commit.WRITE);
-            }
-        }
-        return xml;
+        return directories.stream()
+                .reduce(preparation.addTo(xml, true), ConfigEdits::withSafeCommit);
     }
 
     private static String summary(LearnedServices learned, List<String> added) {
@@ -237,7 +234,7 @@ record ServiceChanges(DaemonContext context, Call call) {
     }
 
     /** Whether the scripts run a template's server or agents, and then any further services. */
-    private static boolean hasOwnServer(ModuleHome module) throws IOException {
+    static boolean hasOwnServer(ModuleHome module) throws IOException {
         for (String action : List.of("start", "stop")) {
             Path script = module.userBin().resolve(action + "_prim");
             if (!Files.exists(module.userBin().resolve(action + "-services"))

@@ -98,17 +98,17 @@ public final class ComparisonMonitor {
                 // A single failure is usually a change of roles, or a peer that has just become
                 // unreachable.
                 if (watch(module).failures > 1) {
-                    problems.add(failure(SUBJECT + " of " + module, watch(module).cause));
+                    problems.add(failure(watch(module).cause).in(module));
                 }
             }
         } catch (IOException e) {
-            problems.add(failure(SUBJECT, e.toString()));
+            problems.add(failure(e.toString()));
         }
         context.board().replace(SUBJECT, problems);
     }
 
-    private static Problem failure(String subject, String cause) {
-        return ProblemCode.CHECK_FAILED.here().about(subject).with("error", cause);
+    private static Problem failure(String cause) {
+        return ProblemCode.CHECK_FAILED.here().about(SUBJECT).with("error", cause);
     }
 
     private void poll(ModuleHome module, Watch watch) {
@@ -116,7 +116,15 @@ public final class ComparisonMonitor {
             return;
         }
         try {
-            standby.copyPending(module).forEach(line -> LOG.log(System.Logger.Level.INFO, line));
+            // The next comparison reports those files that have not arrived.
+            standby.copyPending(
+                            module,
+                            files ->
+                                    watch.differing =
+                                            Stream.concat(watch.differing.stream(), files.stream())
+                                                    .distinct()
+                                                    .toList())
+                    .forEach(line -> LOG.log(System.Logger.Level.INFO, line));
             if (watch.nextRecheck.hasPassed()) {
                 watch.nextRecheck = Deadline.after(RECHECK);
                 if (watch.nextSurvey.hasPassed() || !watch.differing.isEmpty()) {

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import safekit.api.CommandFailed;
@@ -186,8 +187,11 @@ public record StandbyFiles(DaemonContext context) {
 
     /**
      * Carries out {@link #copyOncePrimary}, or drops it on a secondary. Returns what was copied.
+     *
+     * @param attempted gets the files before the copy, which is not repeated after a failure
      */
-    public List<String> copyPending(ModuleHome module) throws IOException, CommandFailed {
+    public List<String> copyPending(ModuleHome module, Consumer<List<String>> attempted)
+            throws IOException, CommandFailed {
         Path list = module.userVar().resolve(PENDING);
         synchronized (StandbyFiles.class) {
             ModuleState state =
@@ -198,12 +202,11 @@ public record StandbyFiles(DaemonContext context) {
                 return List.of();
             }
             List<String> files = state == ModuleState.PRIM ? Files.readAllLines(list) : List.of();
-
+            Files.delete(list);
+            attempted.accept(files);
             String peer =
                     peerOf(module).orElseThrow(() -> new IOException("the other node is unknown"));
-            List<String> copied = send(peer, asEntries(differing(peer, files)), true);
-            Files.delete(list);
-            return copied;
+            return send(peer, asEntries(differing(peer, files)), true);
         }
     }
 

@@ -289,7 +289,7 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
                 || !Systemctl.SYSTEM.isBooted()) {
             return xml;
         }
-        String helpers = String.join(", ", LearnedServices.helpers(services));
+        String helpers = String.join(", ", LearnedServices.helpers(services, false));
         if (helpers.isEmpty()) {
             return xml;
         }

@@ -132,7 +132,8 @@ public record LearnedServices(
     }
 
     /** Those of these services whose failure should cause no failover. */
-    public static List<String> helpers(List<String> services) throws IOException {
-        return new ServiceInspector().helpers(ModuleServices.resolve(services));
+    public static List<String> helpers(List<String> services, boolean hasOwnServer)
+            throws IOException {
+        return new ServiceInspector().helpers(ModuleServices.resolve(services), hasOwnServer);
     }
 }

@@ -209,12 +209,15 @@ final class ServiceInspector {
                 listeners(unit, pids));
     }
 
-    /** The running services that listen on no socket; none unless another of the services does. */
-    List<String> helpers(List<ResolvedService> services) throws IOException {
+    /**
+     * The running services that listen on no socket; none unless the module has a server, its own
+     * or one of these.
+     */
+    List<String> helpers(List<ResolvedService> services, boolean hasOwnServer) throws IOException {
         // Unix datagram sockets are left out, because clients of the system log have them.
         String sockets = listening("-Hlnp", "-A", "tcp,udp,unix_stream");
         var helpers = new ArrayList<String>();
-        boolean hasServer = false;
+        boolean hasServer = hasOwnServer;
         for (ResolvedService service : services) {
             List<Long> pids =
                     service.allUnits().stream().flatMap(unit -> processesOf(unit.id())).toList();

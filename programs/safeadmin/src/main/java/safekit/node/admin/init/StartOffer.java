@@ -15,6 +15,7 @@ import safekit.api.drill.DrillReport;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.Question;
 import safekit.core.config.init.TypedAnswers;
+import safekit.core.config.module.FilledTemplate;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.coverage.StandbyFiles;
 import safekit.node.admin.operation.Call;
@@ -79,7 +80,7 @@ public final class StartOffer {
             requireSafeStart(handlers, source);
         }
         var start = ControlOperations.MODULE_START.arguments().with(Common.MODULE, module);
-        if (source != null) {
+        if (source != null && replicates()) {
             start = start.with(ControlOperations.SOURCE, source.source());
         }
         try {
@@ -100,7 +101,7 @@ public final class StartOffer {
     private void drill(DaemonContext context) {
         try {
             new StandbyFiles(context)
-                    .copyPending(context.home().module(module))
+                    .copyPending(context.home().module(module), _ -> {})
                     .forEach(call::step);
             DrillReport report =
                     context.handlers()
@@ -169,9 +170,13 @@ public final class StartOffer {
         return InitOutcome.finished(lines).withConnection(answers.template().connection());
     }
 
+    private boolean replicates() {
+        return FilledTemplate.commit(answers.xml()) != null;
+    }
+
     private String command(@Nullable SourceQuestion source) throws CommandFailed {
         return "safekit module start -m "
                 + module
-                + (source == null ? "" : " --source " + source.source());
+                + (source == null || !replicates() ? "" : " --source " + source.source());
     }
 }
