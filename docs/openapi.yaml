@@ -5427,6 +5427,9 @@ paths:
                 undo:
                   type: boolean
                   description: Undo the last update that was run on this node
+                source:
+                  type: string
+                  description: The node whose files are kept, if both have files in an added directory
                 force:
                   type: boolean
                   description: Only warn of a change that is likely to cause an outage
@@ -5609,6 +5612,9 @@ paths:
                   description: A macro of userconfig.xml and its new value; can be repeated
                   examples:
                   - - example
+                source:
+                  type: string
+                  description: The node whose files are kept, if both have files in an added directory
                 force:
                   type: boolean
                   description: Only warn of a change that is likely to cause an outage
@@ -5708,6 +5714,9 @@ paths:
                 source:
                   type: string
                   description: The node whose files are kept, if both have files in an added directory
+                force:
+                  type: boolean
+                  description: Only warn of a change that is likely to cause an outage
                 seconds:
                   type: integer
                   format: int32
