@@ -107,7 +107,7 @@ class SplitBrainTest extends OnTwoNodes {
         Await.until(
                 "status says it too",
                 PROGRESS,
-                () -> node1.safekit("status").out().contains("during a split brain"));
+                () -> node1.safekit("status").out().contains("SPLIT_BRAIN_UNRESOLVED"));
         node1.stop().prim();
         node2.becomes("SECOND Ready");
         assertThat(node2.sh("grep -rl only2 var/modules/notes/quarantine").out()).isNotEmpty();
