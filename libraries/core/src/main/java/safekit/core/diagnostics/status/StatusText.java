@@ -41,7 +41,7 @@ public record StatusText(
         var notices = new ArrayList<String>();
         for (List<ProblemPayload> group : ProblemPayload.grouped(problems)) {
             if (!verbose && group.stream().allMatch(StatusText::isNotice)) {
-                group.forEach(each -> wrap("", headline(each), notices));
+                group.forEach(each -> wrap("", headline(each) + " [" + each.code() + "]", notices));
                 continue;
             }
             if (!text.isEmpty()) {

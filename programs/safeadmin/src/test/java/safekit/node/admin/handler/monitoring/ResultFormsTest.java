@@ -101,7 +101,7 @@ class ResultFormsTest {
         assertThat(text(status(other)))
                 .endsWith(
                         "Notices (details: safekit status -v):",
-                        "db: checker is off on node2.",
+                        "db: checker is off on node2. [SWITCHED_OFF]",
                         "",
                         "GOOD<All is well.>");
     }
