@@ -5,8 +5,13 @@ import static safekit.core.diagnostics.problem.Text.phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import safekit.core.config.module.replication.Paths;
+import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.config.module.replication.Rfs;
 import safekit.core.diagnostics.problem.Text;
 
 /** What an administrator should know about a service, besides its directories and ports. */
@@ -118,5 +123,28 @@ public final class ServiceAdvice {
                         .limit(1)
                         .map(each -> phrase("init.data.host", each.path(), service.name()))
                         .toList();
+    }
+
+    /** Names the directories with {@code commit="sync"} that newly added services use. */
+    public static List<Text> ofCommitMode(
+            Rfs rfs, List<ObservedService> services, List<ServiceDescription> templates) {
+        List<String> used =
+                Stream.concat(
+                                services.stream()
+                                        .flatMap(each -> each.paths().stream())
+                                        .map(ObservedService.UsedPath::path),
+                                templates.stream().flatMap(each -> each.values("DATA").stream()))
+                        .toList();
+        return rfs.directories().stream()
+                .filter(
+                        each ->
+                                Objects.requireNonNullElse(each.commit(), rfs.commit())
+                                        == Rfs.Commit.SYNC)
+                .map(ReplicatedDirectory::directory)
+                .filter(
+                        directory ->
+                                used.stream().anyMatch(path -> Paths.contains(directory, path)))
+                .map(directory -> phrase("init.prepare.commit", directory))
+                .toList();
     }
 }

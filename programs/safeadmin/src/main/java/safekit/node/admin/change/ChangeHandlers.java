@@ -312,7 +312,7 @@ public final class ChangeHandlers {
             return ChangePlan.unchanged(call.module());
         }
         BinaryOperator<String> edit =
-                hasAddedServices(call)
+                hasAddedServices(call) || ModuleServices.managed(active.user()).size() > 1
                         ? (xml, path) ->
                                 ConfigEdits.withSafeCommit(
                                         ConfigEdits.withReplicated(xml, path), path)

@@ -18,6 +18,7 @@ import safekit.api.catalog.ServiceOperations;
 import safekit.core.config.init.DirectoryProposal;
 import safekit.core.config.init.ServiceAdvice;
 import safekit.core.config.init.TcpPort;
+import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.module.ConfigEdits;
 import safekit.core.config.module.FilledTemplate;
@@ -25,12 +26,14 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.replication.Paths;
+import safekit.core.config.module.replication.Rfs;
 import safekit.core.diagnostics.problem.Text;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.coverage.Crontabs;
 import safekit.node.admin.coverage.StandbyFiles;
 import safekit.node.admin.init.LearnedServices;
 import safekit.node.admin.init.Preparation;
+import safekit.node.admin.install.Template;
 import safekit.node.admin.operation.Call;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ResolvedService;
@@ -87,7 +90,7 @@ record ServiceChanges(DaemonContext context, Call call) {
 
         return Optional.of(
                 new Change(
-                        summary(learned, added),
+                        summary(learned, added, config),
                         xml ->
                                 withParts(
                                         withLists(
@@ -131,10 +134,19 @@ record ServiceChanges(DaemonContext context, Call call) {
                 .reduce(preparation.addTo(xml, true), ConfigEdits::withSafeCommit);
     }
 
-    private static String summary(LearnedServices learned, List<String> added) {
+    private static String summary(
+            LearnedServices learned, List<String> added, ModuleConfig config) {
         var reasons = new ArrayList<>(learned.directories().reasons());
         reasons.addAll(learned.ports().reasons());
         reasons.addAll(learned.preparation().plan());
+        Rfs rfs = config.rfs();
+        if (rfs != null) {
+            reasons.addAll(
+                    ServiceAdvice.ofCommitMode(
+                            rfs,
+                            learned.preparation().services(),
+                            learned.preparation().templates()));
+        }
         return "The module also runs %s.\n%s".formatted(String.join(", ", added), english(reasons));
     }
 
@@ -234,7 +246,13 @@ record ServiceChanges(DaemonContext context, Call call) {
     }
 
     /** Whether the scripts run a template's server or agents, and then any further services. */
-    static boolean hasOwnServer(ModuleHome module) throws IOException {
+    static boolean hasOwnServer(ModuleHome module) throws IOException, CommandFailed {
+        // A template that asks for the services uses its agents only for the address.
+        if (Template.parametersIn(module.current()).stream()
+                .anyMatch(each -> each.name().equals(TemplateParameter.SERVICES))) {
+            return false;
+        }
+
         for (String action : List.of("start", "stop")) {
             Path script = module.userBin().resolve(action + "_prim");
             if (!Files.exists(module.userBin().resolve(action + "-services"))
