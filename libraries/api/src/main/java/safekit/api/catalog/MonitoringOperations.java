@@ -52,7 +52,9 @@ public final class MonitoringOperations {
                     .withDefault(300)
                     .described("how many of the most recent entries to show");
     public static final Parameter<Integer> LINES =
-            COUNT.withDefault(50).described("how many lines of each log to show");
+            COUNT.withDefault(50)
+                    .described(
+                            "how many lines of each log to show, up to 2000 of a journal and 256 KiB of a file");
 
     public static final Parameter<Boolean> ALL_LEVELS =
             Parameter.flag("verbose")

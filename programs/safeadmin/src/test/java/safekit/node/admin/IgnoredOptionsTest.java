@@ -42,4 +42,23 @@ class IgnoredOptionsTest {
             assertThat(PairFile.read(module).nodes()).isEmpty();
         }
     }
+
+    @Test
+    void values_that_cancel_each_other_are_named() throws IOException {
+        try (var node = new TestNode(directory)) {
+            node.configureMirror("3000");
+            assertThat(node.run("stop", "module=mirror", "identity=checker", "user=admin").err())
+                    .contains("-u has no effect with -i");
+            assertThat(node.run("stop", "module=mirror", "identity=checker").err())
+                    .doesNotContain("no effect");
+            assertThat(
+                            node.run(
+                                            "notification set program",
+                                            "name=pager",
+                                            "command=/bin/true",
+                                            "events=None,failover")
+                                    .err())
+                    .contains("none has no effect");
+        }
+    }
 }

@@ -36,6 +36,9 @@ public final class BucketArguments {
      * @param stored supplies what the call leaves out
      */
     public static BucketAccess access(Call call, BucketAccess stored) throws CommandFailed {
+        warnOfEmpty(call, BucketOptions.ENDPOINT, stored.endpoint(), "give the new one");
+        warnOfEmpty(call, BucketOptions.REGION, stored.region(), "give the new one");
+        warnOfEmpty(call, BucketOptions.PROXY, stored.proxy(), "--proxy none removes it");
         String endpoint = value(call, BucketOptions.ENDPOINT, stored.endpoint());
         String proxy = value(call, BucketOptions.PROXY, stored.proxy());
         var access =
@@ -70,6 +73,18 @@ public final class BucketArguments {
                 BucketOptions.ENDPOINT,
                 BucketOptions.REGION,
                 BucketOptions.PROXY);
+    }
+
+    /** The console sends each field of its form, also the empty ones. */
+    private static void warnOfEmpty(
+            Call call, Parameter<String> option, String stored, String advice) {
+        if (call.has(option)
+                && call.text(option).isBlank()
+                && !stored.isEmpty()
+                && !call.caller().isWebUser()) {
+            call.warnWithLabel(
+                    "an empty %s keeps %s: %s".formatted(option.option(), stored, advice));
+        }
     }
 
     private static String value(Call call, Parameter<String> parameter, String stored) {

@@ -14,7 +14,7 @@ import safekit.node.admin.operation.Call;
 import safekit.node.cluster.Cluster;
 
 /** The options of {@code init} that would have no effect with this template or cluster. */
-record UnusedOptions(InitAnswers answers) {
+public record UnusedOptions(InitAnswers answers) {
     private static final List<String> DEPENDENT =
             List.of("node", "code", "peer", "ip", "directory", "password", "source");
 
@@ -36,7 +36,7 @@ record UnusedOptions(InitAnswers answers) {
     }
 
     /** Scripts may give the same options to every template, so these are no errors. */
-    void warn(Call call) throws CommandFailed {
+    public void warn(Call call) throws CommandFailed {
         var used = new ArrayList<>(answers.keys());
         Cluster cluster = answers.clusters().current();
         if (answers.mirror()

@@ -79,6 +79,11 @@ record TargetArguments(Call call, @Nullable Target old, Encryption secrets) {
                         given(MODULES, former.modules()),
                         given(LEVELS, former.levels()),
                         given(KEYS, former.keys().stream().map(String::valueOf).toList()));
+        if (call.has(EVENTS)
+                && selection.events().size() > 1
+                && selection.events().contains("none")) {
+            call.warnWithLabel("none has no effect beside other --events");
+        }
         int delay =
                 old != null && old.forPeople() == forPeople
                         ? old.delaySeconds()

@@ -82,6 +82,9 @@ public final class Dispatcher {
         } catch (CommandFailed refused) {
             return refuse(caller, arguments, answer, refused);
         }
+        if (caller.origin() == Caller.Origin.LOCAL && !call.text(Common.IDENTITY).isEmpty()) {
+            call.warnIgnored("with -i", Common.USER);
+        }
         if (call.has(Common.NODES) && !call.operation().is(Trait.COORDINATES_NODES)) {
             return forward(call, answer, response);
         }

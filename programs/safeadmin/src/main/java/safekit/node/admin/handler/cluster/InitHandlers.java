@@ -12,6 +12,7 @@ import safekit.api.catalog.InitOperations;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.InitQuestions;
+import safekit.api.init.InitVerdict;
 import safekit.api.init.NodeData;
 import safekit.api.init.Question;
 import safekit.core.diagnostics.problem.Language;
@@ -21,6 +22,7 @@ import safekit.node.admin.init.InitAnswers;
 import safekit.node.admin.init.InitDialog;
 import safekit.node.admin.init.LocalChecks;
 import safekit.node.admin.init.StartOffer;
+import safekit.node.admin.init.UnusedOptions;
 import safekit.node.admin.install.FreedDirectories;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
@@ -34,7 +36,7 @@ public record InitHandlers(DaemonContext context, FirstModule creation) {
     public void register(Handlers handlers) {
         handlers.add(InitOperations.INIT, this::init);
         handlers.add(InitOperations.QUESTIONS, this::questions);
-        handlers.add(InitOperations.VERIFY, call -> creation.answers(call).verify());
+        handlers.add(InitOperations.VERIFY, this::verify);
         handlers.addAction(InitOperations.CHECK_HERE, this::check);
         handlers.add(InitOperations.COUNT_DATA, this::countData);
         handlers.addAction(InitOperations.CREATE_DIRECTORY, InitHandlers::createDirectory);
@@ -54,9 +56,16 @@ public record InitHandlers(DaemonContext context, FirstModule creation) {
                 : creation.create(call);
     }
 
+    private InitVerdict verify(Call call) throws IOException, CommandFailed {
+        InitAnswers answers = creation.answers(call);
+        new UnusedOptions(answers).warn(call);
+        return answers.verify();
+    }
+
     private InitQuestions questions(Call call) throws IOException, CommandFailed {
         Language language = Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE));
         InitAnswers answers = creation.answers(call, true, language);
+        new UnusedOptions(answers).warn(call);
         var questions = new ArrayList<Question>();
         for (Question each : answers.questions()) {
             questions.add(answers.template().withItems(each));

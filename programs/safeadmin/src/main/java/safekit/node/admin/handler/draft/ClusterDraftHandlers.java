@@ -10,6 +10,7 @@ import safekit.api.CommandFailed;
 import safekit.api.catalog.DraftOperations;
 import safekit.api.cluster.ClusterImpact;
 import safekit.api.cluster.NodeAddresses;
+import safekit.api.cluster.NodeProbe;
 import safekit.api.config.Validation;
 import safekit.core.config.Parsed;
 import safekit.core.config.cluster.ClusterChange;
@@ -40,13 +41,19 @@ public record ClusterDraftHandlers(DaemonContext context) {
         handlers.add(DraftOperations.CLUSTER_IMPACT, this::impact);
         handlers.add(DraftOperations.CLUSTER_IMPACT_HERE, this::impactHere);
         handlers.add(DraftOperations.ADDRESSES, _ -> addresses());
-        handlers.add(
-                DraftOperations.PROBE,
-                call ->
-                        Prober.probe(
-                                call.get(DraftOperations.ADDRESS),
-                                call.text(DraftOperations.CODE),
-                                context.cluster().current()));
+        handlers.add(DraftOperations.PROBE, this::probe);
+    }
+
+    private NodeProbe probe(Call call) throws CommandFailed {
+        NodeProbe found =
+                Prober.probe(
+                        call.get(DraftOperations.ADDRESS),
+                        call.text(DraftOperations.CODE),
+                        context.cluster().current());
+        if (found.outcome() == NodeProbe.Outcome.MEMBER) {
+            call.warnIgnored("for a node of this cluster", DraftOperations.CODE);
+        }
+        return found;
     }
 
     private byte[] content(Call call) throws IOException, CommandFailed {
