@@ -601,7 +601,7 @@ paths:
           type: string
       - name: count
         in: query
-        description: How many lines of each log to show
+        description: How many lines of each log to show, up to 2000 of a journal and 256 KiB of a file
         schema:
           type: integer
           format: int32
