@@ -89,7 +89,7 @@ argument_specs:
               keep_weekly: { description: How many weekly backups to keep., type: int }
               keep_monthly: { description: How many monthly backups to keep., type: int }
               verify_days: { description: Within how many days all data is read back., type: int }
-              spool: { description: The size limit of the spool in MiB., type: int }
+              spool: { description: The size limit of the snapshot in MiB., type: int }
               timeout: { description: The time limit of a backup in seconds., type: int }
       safekit_web_users:
         description: The users of the web service. The first Admin also sets up that service.

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -28,9 +29,12 @@ import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 import safekit.replication.quarantine.QuarantineRequest;
 import safekit.replication.secondary.FirstResyncQuarantine;
+import safekit.replication.secondary.Freeze;
 import safekit.replication.selection.Exclusions;
 import safekit.replication.selection.Selection;
+import safekit.replication.settings.FrozenFiles;
 import safekit.replication.tree.HandleTree;
+import safekit.replication.tree.SnapshotTree;
 import safekit.replication.tree.TreeAccess;
 
 /**
@@ -53,6 +57,8 @@ public final class ReplicatedDirectories implements Closeable {
     private final List<PinnedMount> pins = new ArrayList<>();
     private final Selection selection;
     private @Nullable MountCheck check;
+    private SnapshotTree tree = new SnapshotTree(new HandleTree(List.of()));
+    private @Nullable Freeze freeze;
 
     private ReplicatedDirectories(List<Path> paths, Selection selection) {
         this.paths = List.copyOf(paths);
@@ -92,6 +98,7 @@ public final class ReplicatedDirectories implements Closeable {
             directories.close();
             throw failed;
         }
+        directories.tree = new SnapshotTree(new HandleTree(directories.trees));
         return directories;
     }
 
@@ -151,7 +158,27 @@ public final class ReplicatedDirectories implements Closeable {
 
     /** The replicated part of the trees below the mounts, for {@link ReplicationEngine}. */
     TreeAccess tree() {
-        return selection.of(new HandleTree(trees));
+        return selection.of(tree);
+    }
+
+    /**
+     * Mounts a snapshot over each directory of a secondary, or fails with the reason. Any thread
+     * may call it.
+     */
+    public synchronized FrozenFiles freeze(
+            String module, ReplicationEngine engine, Path storage, long limit) throws IOException {
+        var directories = new LinkedHashMap<Path, LowerTree>();
+        for (int i = 0; i < paths.size(); i++) {
+            directories.put(paths.get(i), trees.get(i));
+        }
+        freeze = engine.freeze(new Freeze.Source(module, tree, directories, storage, limit));
+        return freeze;
+    }
+
+    private synchronized void unmountSnapshots() throws IOException {
+        if (freeze != null) {
+            freeze.unmount();
+        }
     }
 
     /** Prepares this process for a fast {@link #mount}; see {@link FuseMount#warmUp}. */
@@ -174,6 +201,7 @@ public final class ReplicatedDirectories implements Closeable {
         if (!mounts.isEmpty()) {
             return;
         }
+        unmountSnapshots();
         protection();
         try {
             for (int i = 0; i < paths.size(); i++) {
@@ -256,6 +284,7 @@ public final class ReplicatedDirectories implements Closeable {
 
     /** Unmounts, and waits for requests that are being served for as long as the disk hangs. */
     public void unmount(BooleanSupplier diskHangs) throws IOException {
+        unmountSnapshots();
         if (check != null) {
             check.close();
             check = null;

@@ -1,7 +1,6 @@
 package safekit.replication;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -28,12 +27,12 @@ import safekit.replication.primary.Sender;
 import safekit.replication.primary.TrafficMeter;
 import safekit.replication.quarantine.QuarantineRequest;
 import safekit.replication.resync.Resync;
+import safekit.replication.secondary.Freeze;
 import safekit.replication.secondary.OverwriteListener;
 import safekit.replication.secondary.Quarantine;
 import safekit.replication.secondary.Secondary;
 import safekit.replication.secondary.UnlockedTree;
 import safekit.replication.settings.FatalErrors;
-import safekit.replication.settings.FrozenFiles;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
 import safekit.replication.settings.StreamStatistics;
@@ -367,9 +366,9 @@ public final class ReplicationEngine implements AutoCloseable {
         return inquiries;
     }
 
-    /** Keeps the files of this secondary unchanged for a backup, or fails with the reason. */
-    public FrozenFiles freeze(Path spoolDirectory, long spoolBytes) throws IOException {
-        return secondary.freeze(spoolDirectory, spoolBytes);
+    /** See {@link ReplicatedDirectories#freeze}. */
+    Freeze freeze(Freeze.Source source) throws IOException {
+        return secondary.freeze(source);
     }
 
     /** Ends sending or receiving. */

@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.FileOutputStream;
 import java.io.IOException;
+import safekit.core.ha.mirror.Event;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import safekit.core.ha.generation.GenerationComparison;
-import safekit.core.ha.mirror.Event;
+import safekit.linux.fuse.CopyOnWriteView;
+import safekit.linux.process.Program;
 import safekit.replication.settings.FrozenFiles;
 
 /**
@@ -25,7 +29,17 @@ import safekit.replication.settings.FrozenFiles;
 class FreezeTest {
     private static final int MIB = 1 << 20;
 
+    private static final int ROUND = 300;
+
+    /** Names, attributes, inode numbers and content. */
+    private static final String DESCRIBE =
+            """
+    find . -printf '%p %i %M %n %U %G %s %T@ %C@ %l\\n' | LC_ALL=C sort
+    tar -c --sort=name --xattrs --pax-option=delete=atime --warning=no-file-ignored . | cksum
+    """;
+
     private Pair pair;
+    private long checkpoints = 1000;
 
     @BeforeEach
     void open() throws IOException {
@@ -39,10 +53,8 @@ class FreezeTest {
         pair.close();
     }
 
-    private FrozenFiles freeze(int spoolBytes) throws IOException {
-        FrozenFiles files = pair.secondary.replication.freeze(pair.base, spoolBytes);
-        Host.until(files::hasBegun);
-        return files;
+    private FrozenFiles freeze(int limit) throws IOException {
+        return pair.secondary.freeze(pair.base, limit);
     }
 
     private byte[] write(String name, int bytes) throws IOException {
@@ -54,29 +66,118 @@ class FreezeTest {
         return content;
     }
 
-    @Test
-    void changes_and_checkpoints_wait_until_the_release() throws IOException {
-        byte[] before = write("file", 100);
-        FrozenFiles files = freeze(64 * MIB);
-        write("file", 200);
-        pair.primary.replication.checkpoint(50);
-        write("large", 9 * MIB);
-        Host.until(() -> files.spooledBytes() > 9 * MIB);
-        assertThat(pair.secondary.directory.resolve("file")).hasBinaryContent(before);
-        assertThat(pair.secondary.directory.resolve("large")).doesNotExist();
-        assertThat(pair.primary.heard(Event.Checkpointed.class)).isFalse();
+    private String sh(Path directory, String script) throws IOException {
+        Program.Result result =
+                Program.of(List.of("sh", "-ec", "cd \"$0\"; " + script, directory.toString()))
+                        .mergeErrors()
+                        .maxOutputBytes(16 * MIB)
+                        .run(Duration.ofMinutes(5));
+        assertThat(result.code())
+                .as(
+                        "%s %s",
+                        result.stdout().tail(),
+                        pair.secondary.freezes.stream().map(FrozenFiles::failure).toList())
+                .isZero();
+        return result.stdout().tail();
+    }
 
-        files.release();
-        write("large", 5 * MIB);
-        pair.primary.await(Event.Checkpointed.class);
-        pair.quiesce();
-        assertThat(files.failure()).isEmpty();
-        Trees.equal(pair, "after the release");
+    private void awaitApplied() {
+        long token = ++checkpoints;
+        pair.primary.replication.checkpoint(token);
+        pair.primary.await(Event.Checkpointed.class, done -> done.token() == token);
+        pair.primary.replication.retire(token);
+    }
+
+    /** Makes the kernel forget what it has cached of the snapshot. */
+    private void dropCaches() throws IOException {
+        sh(pair.base, "mount -i --options-mode ignore -o remount,ro " + pair.secondary.directory);
     }
 
     @Test
-    void a_takeover_applies_the_spool() throws IOException {
-        FrozenFiles files = freeze(64 * MIB);
+    void random_changes_are_applied_but_never_seen() throws IOException {
+        long seed = Long.getLong("fsx.seed", 1);
+        Files.setPosixFilePermissions(pair.base, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Path plain = Files.createDirectory(pair.base.resolve("plain"));
+        try (var testers = new Testers(seed, 1)) {
+            testers.make(pair.primary.directory, plain);
+            testers.at(pair.primary.directory, plain);
+            testers.run(ROUND);
+            for (int done = 0; done < Integer.getInteger("fsx.operations", ROUND); done += ROUND) {
+                testers.closeFiles();
+                awaitApplied();
+                String before = sh(pair.secondary.directory, DESCRIBE);
+                FrozenFiles files = freeze(1024 * MIB);
+                testers.begin(ROUND);
+                assertThat(sh(pair.secondary.directory, DESCRIBE)).isEqualTo(before);
+                var _ = testers.answers();
+                testers.closeFiles();
+                awaitApplied();
+                dropCaches();
+                assertThat(sh(pair.secondary.directory, DESCRIBE)).isEqualTo(before);
+                Trees.equal(pair, "below the snapshot");
+                files.release();
+                Host.until(files::isFinished);
+                assertThat(files.failure()).isEmpty();
+                assertThat(files.unread()).containsExactly(pair.secondary.other);
+                assertThat(sh(pair.secondary.directory, DESCRIBE)).isNotEqualTo(before);
+            }
+        }
+    }
+
+    @Test
+    void only_the_first_change_of_an_old_block_takes_space() throws IOException {
+        byte[] before = write("file", MIB);
+        byte[] deleted = write("deleted", 3 * MIB);
+        FrozenFiles files = freeze(MIB);
+        sh(
+                pair.primary.directory,
+                "for n in 1 2 3; do cp deleted file; cp deleted new$n; done; rm deleted");
+        awaitApplied();
+
+        assertThat(files.savedBytes()).isEqualTo(MIB);
+        assertThat(Files.readAllBytes(pair.secondary.directory.resolve("file"))).isEqualTo(before);
+        assertThat(Files.readAllBytes(pair.secondary.directory.resolve("deleted")))
+                .isEqualTo(deleted);
+        assertThatThrownBy(() -> Files.delete(pair.secondary.directory.resolve("file")))
+                .hasMessageContaining("Read-only");
+    }
+
+    @Test
+    void a_program_that_skips_holes_finds_the_discarded_data() throws IOException {
+        sh(
+                pair.primary.directory,
+                "truncate -s 9M a; seq 9999 >>a; truncate -s 20M a; cp a b; cp a ../expected");
+        FrozenFiles files = freeze(4 * MIB);
+        sh(pair.primary.directory, "fallocate -p -o 9M -l 16K a; truncate -s 1 b");
+        awaitApplied();
+
+        sh(
+                pair.secondary.directory,
+                "tar -cS a b | tar -xC ..; cmp ../a ../expected; cmp ../b ../expected");
+        assertThat(files.failure()).isEmpty();
+    }
+
+    @Test
+    void the_view_of_a_drill_finds_files_that_the_kernel_has_forgotten() throws IOException {
+        sh(pair.primary.directory, "mkdir -p a/b/c; echo old | tee a/b/file a/b/c/file");
+        freeze(MIB);
+        Path view = Files.createDirectory(pair.base.resolve("view"));
+        try (var _ =
+                CopyOnWriteView.mount(
+                        pair.secondary.directory,
+                        Files.createDirectory(pair.base.resolve("scratch")),
+                        view)) {
+            sh(view, "test -d a/b/c");
+            sh(pair.primary.directory, "mv a/b/c .; rm -r a; echo new >c/file");
+            awaitApplied();
+            dropCaches();
+            assertThat(sh(view, "cat a/b/file a/b/c/file")).isEqualTo("old\nold\n");
+        }
+    }
+
+    @Test
+    void a_takeover_has_what_was_acknowledged_meanwhile() throws IOException {
+        FrozenFiles files = freeze(MIB);
         byte[] acknowledged = write("file", 5 * MIB);
         pair.takeOver();
         assertThat(Files.readAllBytes(pair.primary.directory.resolve("file")))
@@ -84,27 +185,20 @@ class FreezeTest {
         assertThat(files.failure()).contains("left its role");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 3 * MIB})
-    void a_full_spool_ends_the_freeze_and_keeps_the_order(int limit) throws IOException {
-        FrozenFiles files = freeze(limit);
-        for (int round = 0; round < 8; round++) {
-            write("file", MIB + round);
-        }
-        Host.until(files::isFinished);
-        pair.quiesce();
-        assertThat(files.failure()).contains("limit");
-        Trees.equal(pair, "after the abort");
-    }
-
     @Test
-    void async_none_ends_a_freeze_and_allows_no_other() throws IOException {
-        FrozenFiles files = freeze(MIB);
-        write("file", 100);
+    void a_full_or_detached_snapshot_fails_the_backup_and_not_the_pair() throws IOException {
         pair.primary.async(false);
-        byte[] applied = write("file", 200);
-        assertThat(pair.secondary.directory.resolve("file")).hasBinaryContent(applied);
-        assertThat(files.failure()).contains("async");
-        assertThatThrownBy(() -> freeze(MIB)).hasMessageContaining("async");
+        write("file", 2 * MIB);
+        FrozenFiles full = freeze(MIB);
+        write("file", 100);
+        Host.until(full::isFinished);
+        assertThat(full.failure()).contains("limit");
+
+        FrozenFiles detached = freeze(MIB);
+        sh(pair.base, "umount -l " + pair.secondary.directory);
+        detached.release();
+        assertThat(detached.failure()).contains("unmounted");
+        awaitApplied();
+        Trees.equal(pair, "after the aborts");
     }
 }

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +34,7 @@ import safekit.core.replication.CommitWindow;
 import safekit.linux.file.LowerTree;
 import safekit.linux.fuse.FuseMount;
 import safekit.linux.fuse.FuseOptions;
+import safekit.replication.secondary.Freeze;
 import safekit.replication.selection.Selection;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
@@ -40,6 +42,7 @@ import safekit.replication.settings.ResyncSettings;
 import safekit.replication.settings.Tuning;
 import safekit.replication.tree.CountedTree;
 import safekit.replication.tree.HandleTree;
+import safekit.replication.tree.SnapshotTree;
 import safekit.replication.tree.TreeAccess;
 
 /** One node of a test: a directory, its engine, perhaps its mount, and what the engine said. */
@@ -51,6 +54,8 @@ final class Host implements AutoCloseable {
     final int node;
     final Path directory;
     final Path other;
+    private final SnapshotTree snapshots;
+    final List<Freeze> freezes = new ArrayList<>();
     final List<LowerTree> lower;
     final HandleTree tree;
     final CountedTree calls;
@@ -125,7 +130,8 @@ final class Host implements AutoCloseable {
         other = Files.createDirectories(base.resolve("other" + node));
         lower = List.of(LowerTree.open(directory), LowerTree.open(other));
         tree = new HandleTree(lower);
-        calls = new CountedTree(tree);
+        snapshots = new SnapshotTree(new HandleTree(lower));
+        calls = new CountedTree(snapshots);
         copyBytesPerSecond = options.copyBytesPerSecond;
         onReceipt = options.onReceipt;
         var settings =
@@ -251,7 +257,25 @@ final class Host implements AutoCloseable {
     }
 
     /** Mounts the directories over themselves: the application's way in. */
+    Freeze freeze(Path storage, long limit) throws IOException {
+        var directories = new LinkedHashMap<>(Map.of(directory, lower.getFirst()));
+        directories.put(other, lower.getLast());
+        Freeze files =
+                replication.freeze(
+                        new Freeze.Source("repltest", snapshots, directories, storage, limit));
+        freezes.add(files);
+        until(files::hasBegun);
+        return files;
+    }
+
+    private void unmountSnapshots() throws IOException {
+        for (Freeze each : freezes) {
+            each.unmount();
+        }
+    }
+
     void mount() throws IOException {
+        unmountSnapshots();
         for (int i = 0; i < lower.size(); i++) {
             mounts.add(
                     FuseMount.mount(
@@ -383,6 +407,7 @@ final class Host implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        unmountSnapshots();
         unmount();
         replication.close();
         lower.forEach(LowerTree::close);

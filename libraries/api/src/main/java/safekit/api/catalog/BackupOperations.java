@@ -41,7 +41,7 @@ public final class BackupOperations {
             Parameter.number("spool")
                     .asOption("--spool", "MiB")
                     .described(
-                            "abort the backup when the application has written this much; by default 1024");
+                            "abort the backup when its snapshot has saved this much old data; by default, only free space limits it");
     public static final Parameter<Integer> SECONDS =
             Parameter.number("seconds")
                     .asOption("-t", "seconds")

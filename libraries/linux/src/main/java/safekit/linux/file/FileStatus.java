@@ -46,6 +46,14 @@ public final class FileStatus {
         return (mode & TYPE) == 0040000;
     }
 
+    public boolean isRegular() {
+        return (mode & TYPE) == 0100000;
+    }
+
+    public boolean isSymlink() {
+        return (mode & TYPE) == 0120000;
+    }
+
     /** Nanoseconds since the epoch. */
     public long atime() {
         return atimeSeconds * 1_000_000_000 + atimeNanos;

@@ -45,6 +45,11 @@ enum FileSystem {
         return magic == (type & 0xFFFFFFFFL);
     }
 
+    boolean holds(int descriptor) {
+        long room = Scratch.mine().structure();
+        return AttributeCalls.space(descriptor, room) == 0 && is(Memory.longAt(room));
+    }
+
     /**
      * Says why files of the file system on which this descriptor is open cannot be replicated;
      * empty when they can.

@@ -14,6 +14,8 @@ final class HandleFormat {
     /** Room for the largest handle. */
     static final int MAXIMUM_BYTES = BYTES + 128;
 
+    static final HandleFormat FUSE = new HandleFormat(Layout.FUSE, 0);
+
     private enum Layout {
         /** inode 32, generation 32: ext4, xfs with small numbers, f2fs. */
         SMALL(1, 8),
@@ -22,7 +24,9 @@ final class HandleFormat {
         /** generation 32, inode 64: tmpfs. */
         TMPFS(1, 12),
         /** inode 64, subvolume 64, generation 32: btrfs. */
-        BTRFS(0x4d, 20);
+        BTRFS(0x4d, 20),
+        /** The high and the low half of the inode, generation 32. It looks like {@link #XFS}. */
+        FUSE(0x81, 12);
 
         final int type;
         final int length;
@@ -78,8 +82,8 @@ final class HandleFormat {
                 Memory.putInt(at, (int) inode);
                 Memory.putInt(at + 4, (int) generation);
             }
-            case XFS -> {
-                Memory.putLong(at, inode);
+            case XFS, FUSE -> {
+                Memory.putLong(at, layout == Layout.FUSE ? Long.rotateLeft(inode, 32) : inode);
                 Memory.putInt(at + 8, (int) generation);
             }
             case TMPFS -> {
@@ -99,6 +103,7 @@ final class HandleFormat {
         return switch (layout) {
             case SMALL -> Memory.intAt(at) & 0xffffffffL;
             case XFS, BTRFS -> Memory.longAt(at);
+            case FUSE -> Long.rotateLeft(Memory.longAt(at), 32);
             case TMPFS -> Memory.longAt(at + 4);
         };
     }
@@ -108,7 +113,7 @@ final class HandleFormat {
         int generation =
                 switch (layout) {
                     case SMALL -> Memory.intAt(at + 4);
-                    case XFS -> Memory.intAt(at + 8);
+                    case XFS, FUSE -> Memory.intAt(at + 8);
                     case TMPFS -> Memory.intAt(at);
                     case BTRFS -> Memory.intAt(at + 16);
                 };

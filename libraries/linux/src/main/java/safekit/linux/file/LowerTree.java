@@ -67,6 +67,16 @@ public final class LowerTree implements Closeable {
      * Opens a directory that messages call by another path, the one that an administrator knows.
      */
     public static LowerTree open(Path directory, Path called) throws IOException {
+        return open(directory, called, false);
+    }
+
+    /** Also accepts the FUSE mount of a snapshot, which can be read but not replicated. */
+    public static LowerTree openSnapshot(Path directory, Path called) throws IOException {
+        return open(directory, called, true);
+    }
+
+    private static LowerTree open(Path directory, Path called, boolean acceptsFuse)
+            throws IOException {
         byte[] path = directory.toString().getBytes(StandardCharsets.UTF_8);
         Scratch scratch = Scratch.mine();
         int flags = OpenFlags.DIRECTORY | OpenFlags.CLOSE_ON_EXEC;
@@ -75,7 +85,8 @@ public final class LowerTree implements Closeable {
             throw new CallFailed(called + " cannot be opened", -top);
         }
         try {
-            String problem = FileSystem.problem(top);
+            boolean fuse = acceptsFuse && FileSystem.FUSE.holds(top);
+            String problem = fuse ? "" : FileSystem.problem(top);
             if (!problem.isEmpty()) {
                 throw new IOException(called + " cannot be replicated: " + problem);
             }
@@ -84,7 +95,7 @@ public final class LowerTree implements Closeable {
             if (mount < 0) {
                 throw new CallFailed(called + ": its file system has no file handles", -mount);
             }
-            HandleFormat format = HandleFormat.of(handle);
+            HandleFormat format = fuse ? HandleFormat.FUSE : HandleFormat.of(handle);
             var root = new InodeId(format.inode(handle), format.generation(handle));
             return new LowerTree(top, mount, format, root);
         } catch (IOException e) {

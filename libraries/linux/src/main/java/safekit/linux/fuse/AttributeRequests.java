@@ -322,7 +322,7 @@ record AttributeRequests(MountState served, FileRequests files) {
     }
 
     /** Answers with the value, or only with its length when the request has no room for it. */
-    private static int sized(Exchange x, int size, int result) {
+    static int sized(Exchange x, int size, int result) {
         if (result < 0 || size != 0) {
             return result;
         }

@@ -47,7 +47,8 @@ public final class CopyOnWriteView implements Closeable {
     private void open(Path source, Path scratch, Path mountPoint) throws IOException {
         int readOnly = MountCalls.cloneReadOnly(source);
         resources.add(() -> MountCalls.close(readOnly));
-        LowerTree original = own(LowerTree.open(Path.of("/proc/self/fd/" + readOnly), source));
+        LowerTree original =
+                own(LowerTree.openSnapshot(Path.of("/proc/self/fd/" + readOnly), source));
         LowerTree tree = own(LowerTree.open(Files.createDirectory(scratch.resolve("tree"))));
         LowerTree staging = own(LowerTree.open(Files.createDirectory(scratch.resolve("staging"))));
         var requests = new ViewRequests(original, tree, Skeleton.create(original, tree, staging));

@@ -64,18 +64,21 @@ record DirectoryRequests(MountState served) {
         return used;
     }
 
-    /** Writes one struct fuse_dirent. Returns its length, or 0 when there is no room. */
     private static int plain(DirectoryEntries entries, long at, int room) {
-        byte[] name = entries.name();
+        return entry(entries.inode(), entries.type(), entries.name(), entries.offset(), at, room);
+    }
+
+    /** Writes one struct fuse_dirent. Returns its length, or 0 when there is no room. */
+    static int entry(long inode, int type, byte[] name, long next, long at, int room) {
         int bytes = (ENTRY_HEADER + name.length + 7) & ~7;
         if (bytes > room) {
             return 0;
         }
         Memory.putLong(at + bytes - 8, 0);
-        Memory.putLong(at, entries.inode());
-        Memory.putLong(at + 8, entries.offset());
+        Memory.putLong(at, inode);
+        Memory.putLong(at + 8, next);
         Memory.putInt(at + 16, name.length);
-        Memory.putInt(at + 20, entries.type());
+        Memory.putInt(at + 20, type);
         Memory.put(at + ENTRY_HEADER, name);
         return bytes;
     }

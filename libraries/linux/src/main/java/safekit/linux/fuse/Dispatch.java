@@ -28,10 +28,7 @@ final class Dispatch {
         int result;
         try {
             x.request.reset(x.requestAddress, length);
-            result =
-                    served.sink instanceof ViewRequests view
-                            ? view.serve(x, this::result)
-                            : result(x);
+            result = served.sink instanceof View view ? view.serve(x, this::result) : result(x);
         } catch (RefusedRequest refused) {
             if (x.changing()) {
                 throw new IllegalStateException("refused in the middle of a change", refused);

@@ -59,6 +59,8 @@ public final class FuseMount implements Closeable {
     /** nosuid, nodev and noexec: the same bits in struct statfs and for mount(2). */
     private static final long RESTRICTIONS = 2 | 4 | 8;
 
+    private static final long READ_ONLY = 1;
+
     private final Path directory;
     private final MountState served;
     private final Session session;
@@ -110,7 +112,8 @@ public final class FuseMount implements Closeable {
                         + Exchange.MAXIMUM_WRITE
                         + SecurityLabel.of(tree).mountOption();
         try {
-            MountCalls.mount("safekit:" + module, directory, type, restrictions(tree), data);
+            long flags = restrictions(tree) | (served.isSnapshot() ? READ_ONLY : 0);
+            MountCalls.mount("safekit:" + module, directory, type, flags, data);
         } catch (CallFailed failed) {
             session.close();
             throw new IOException(

@@ -87,7 +87,7 @@ final class InheritedData {
         }
     }
 
-    private static long seek(int descriptor, long from, int whence) {
+    static long seek(int descriptor, long from, int whence) {
         long offset = Files.seek(descriptor, from, whence);
         if (offset < 0 && offset != -Errno.ENXIO) {
             throw new RefusedRequest((int) -offset, "lseek failed");

@@ -15,6 +15,9 @@ final class InitFlags {
      */
     static final int WRITEBACK = 1 << 16 /* WRITEBACK_CACHE */ | 1 << 3 /* ATOMIC_O_TRUNC */;
 
+    /** Lets programs open files by handle. The kernel then looks up "." and "..". */
+    static final int EXPORT_SUPPORT = 1 << 4;
+
     /** Says that there are flags above bit 31. */
     static final int EXTENDED = 1 << 30;
 

@@ -35,6 +35,10 @@ final class MountState {
         this.options = options;
     }
 
+    boolean isSnapshot() {
+        return sink instanceof SnapshotRequests;
+    }
+
     long inode(long node) {
         return node == ROOT ? tree.root().inode() : node;
     }

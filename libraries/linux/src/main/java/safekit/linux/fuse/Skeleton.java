@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.file.DirectoryEntries;
@@ -87,6 +88,7 @@ final class Skeleton {
             var status = new FileStatus();
             check(LowerFile.setMode(staging.descriptor(), 0700));
             check(source.identify(source.descriptor(), status));
+            status.inode = source.root().inode(); // The handle of a FUSE root has another number.
             check(copyAttributes(source.descriptor(), status, tree.descriptor()));
             var skeleton = new Skeleton(source, tree, staging.root());
             skeleton.populate(tree.root());
@@ -202,16 +204,24 @@ final class Skeleton {
     }
 
     private static void copyExtendedAttributes(int original, int copy) {
+        extendedAttributes(original)
+                .forEach(
+                        (name, value) -> check(LowerFile.setExtended(copy, bytes(name), value, 0)));
+    }
+
+    /** Those of a file, without SafeKit's own. */
+    static Map<String, byte[]> extendedAttributes(int original) {
+        var all = new LinkedHashMap<String, byte[]>();
         long buffer = Scratch.mine().value();
         int length = check(LowerFile.extendedNames(original, buffer, Scratch.VALUE_BYTES));
         String names = new String(Memory.bytesAt(buffer, length), StandardCharsets.ISO_8859_1);
         for (String name : names.split("\0", -1)) {
             if (!name.isEmpty() && !name.startsWith(FuseMount.OWN_ATTRIBUTES)) {
                 int size = LowerFile.extended(original, bytes(name), buffer, Scratch.VALUE_BYTES);
-                byte[] value = Memory.bytesAt(buffer, check(size));
-                check(LowerFile.setExtended(copy, bytes(name), value, 0));
+                all.put(name, Memory.bytesAt(buffer, check(size)));
             }
         }
+        return all;
     }
 
     private static int setTimes(int descriptor, FileStatus of) {
@@ -219,14 +229,19 @@ final class Skeleton {
                 descriptor, of.atimeSeconds, of.atimeNanos, of.mtimeSeconds, of.mtimeNanos);
     }
 
-    private static byte[] bytes(String text) {
+    /** Names are kept in strings with one character for each byte. */
+    static String text(byte[] name) {
+        return new String(name, StandardCharsets.ISO_8859_1);
+    }
+
+    static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Returns the result of a system call, or throws if it is a negated errno. */
     static int check(int result) {
         if (result < 0) {
-            throw new RefusedRequest(-result, "a system call for the copy-on-write view failed");
+            throw new RefusedRequest(-result, "a system call failed with errno " + -result);
         }
         return result;
     }

@@ -20,7 +20,7 @@ import safekit.linux.sys.OpenFlags;
  * used, records which ranges are overwritten, and reads the others from the source. Reads run in
  * parallel, all other requests one at a time. Results as in {@link Dispatch}.
  */
-final class ViewRequests implements ChangeSink {
+final class ViewRequests implements View {
     final MountState served;
     private final LowerTree source;
     private final Skeleton skeleton;
@@ -35,8 +35,8 @@ final class ViewRequests implements ChangeSink {
         served = new MountState(tree, this, FuseOptions.WRITE_THROUGH);
     }
 
-    /** Serves a request; {@code plain} serves it from the skeleton alone. */
-    int serve(Exchange x, ToIntFunction<Exchange> plain) {
+    @Override
+    public int serve(Exchange x, ToIntFunction<Exchange> plain) {
         int opcode = x.request.opcode();
         Lock lock = opcode == FuseOpcode.READ ? requests.readLock() : requests.writeLock();
         lock.lock();

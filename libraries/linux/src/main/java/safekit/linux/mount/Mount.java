@@ -43,4 +43,11 @@ public record Mount(
     public boolean fuse() {
         return type.equals("fuse") || type.startsWith("fuse.");
     }
+
+    /**
+     * Whether it shows a secondary's replicated directory as it was when a backup or drill began.
+     */
+    public boolean isSnapshot() {
+        return type.equals(MountTable.REPLICATED) && options.contains("ro");
+    }
 }

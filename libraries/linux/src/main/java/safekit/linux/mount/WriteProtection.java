@@ -32,6 +32,9 @@ public final class WriteProtection {
             return false;
         }
         Mount top = table.top(directory);
+        if (top != null && top.isSnapshot() && isWriteProtection(table, table.byId(top.parent()))) {
+            return false;
+        }
         if (top != null && top.fuse()) {
             throw new IOException(
                     "no fence over " + directory + ": it is served by a " + top.type() + " mount");

@@ -11,11 +11,14 @@ public final class BackupWords {
      */
     public static final String STATE = "backup-state";
 
+    /** The answer lists the directories that the last command has not read. */
+    public static final String UNREAD = "backup-unread";
+
     private BackupWords() {}
 
     /** What the replicated files are doing. */
     public enum State {
-        /** The secondary is applying changes, before or after the command. */
+        /** The snapshot is being mounted or removed. */
         BUSY,
         FROZEN,
         ENDED

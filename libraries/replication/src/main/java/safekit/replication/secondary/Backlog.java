@@ -37,10 +37,6 @@ final class Backlog {
         return next != null && next.link() != null;
     }
 
-    boolean frameFollows(QueuedFrame.Session session) {
-        return frameFollows() && queue.element().session().equals(session);
-    }
-
     /** Keeps the operations of a frame. */
     void add(QueuedFrame.Session session, Link link, FrameReader frame, ByteBuffer from) {
         ReceiveBuffer.Slab slab = received.store(from, frame.from(), frame.to());
@@ -96,7 +92,7 @@ final class Backlog {
         full = bytes > MAX_BYTES;
     }
 
-    void free(QueuedFrame item) {
+    private void free(QueuedFrame item) {
         if (item.slab() != null) {
             received.release(item.slab());
         }

@@ -1,51 +1,116 @@
 package safekit.replication.secondary;
 
 import java.io.IOException;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
-import safekit.core.protocol.bytes.Refused;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
+import safekit.linux.file.LowerTree;
+import safekit.linux.fuse.FuseMount;
+import safekit.linux.fuse.SnapshotStore;
+import safekit.linux.fuse.TreeSnapshot;
+import safekit.linux.mount.PinnedMount;
 import safekit.replication.settings.FrozenFiles;
+import safekit.replication.tree.SnapshotTree;
 
 /**
- * Keeps the secondary's files unchanged for a backup. Changes are still received and acknowledged,
- * but wait in a {@link Spool}. Checkpoints wait there too, so the primary's extent logs keep
- * covering the spool in case this node crashes. Thread-safe.
+ * Shows the secondary's files as they were at one instant, for a backup or a drill, by mounting a
+ * snapshot over each directory. Changes are applied below as usual, so a takeover only has to
+ * unmount them. Thread-safe.
  */
-final class Freeze implements FrozenFiles {
-    private final Spool spool;
-    private final Runnable wake;
+public final class Freeze implements FrozenFiles {
+    private static final Duration POLL = Duration.ofMillis(50);
 
-    /**
-     * Null while the files must stay unchanged; then why the freeze was aborted, or an empty text.
-     */
-    private final AtomicReference<@Nullable String> ending = new AtomicReference<>();
-
+    private final Source source;
+    private final SnapshotStore store;
+    private final List<FuseMount> mounts = new ArrayList<>();
+    private final List<PinnedMount> pins = new ArrayList<>();
+    private final Map<Path, TreeSnapshot> snapshots = new LinkedHashMap<>();
+    private volatile List<Path> unread = List.of();
     private volatile boolean begun;
     private volatile boolean finished;
 
-    /** What the applier thread uses of the {@link Secondary}. */
-    interface Frames {
-        /**
-         * The session's next frame. Waits for one while the condition holds, and otherwise returns
-         * null.
-         */
-        @Nullable QueuedFrame poll(BooleanSupplier keepWaiting);
+    /**
+     * What to freeze.
+     *
+     * @param directories in the order of the configuration
+     * @param storage where up to {@code limit} bytes of old data are saved
+     */
+    public record Source(
+            String module,
+            SnapshotTree tree,
+            Map<Path, LowerTree> directories,
+            Path storage,
+            long limit) {}
 
-        void apply(QueuedFrame frame) throws IOException, Refused;
-
-        void free(QueuedFrame frame);
-
-        boolean isClosed();
+    Freeze(Source source, BooleanSupplier primaryWaits) throws IOException {
+        this.source = source;
+        store = new SnapshotStore(source.storage, source.limit, source.directories, primaryWaits);
     }
 
-    /**
-     * @param wake makes {@link Frames#poll} examine its condition again
-     */
-    Freeze(Spool spool, Runnable wake) {
-        this.spool = spool;
-        this.wake = wake;
+    /** Called by the applier thread, between two frames. */
+    void begin() {
+        source.directories.forEach(
+                (path, tree) -> snapshots.put(path, new TreeSnapshot(tree, store)));
+        source.tree.setSnapshots(List.copyOf(snapshots.values()));
+        Threads.start("snapshot", this::run);
+    }
+
+    private void run() {
+        try (store) {
+            serve();
+            source.tree.setSnapshots(List.of());
+            unmount();
+        } catch (IOException failed) {
+            throw new UncheckedIOException("a snapshot cannot be removed", failed);
+        }
+        unread =
+                snapshots.entrySet().stream()
+                        .filter(each -> !each.getValue().wasRead())
+                        .map(Map.Entry::getKey)
+                        .toList();
+        snapshots.clear();
+        finished = true;
+    }
+
+    private void serve() {
+        try {
+            mount();
+            while (!store.hasEnded()) {
+                store.requireSpace(0);
+                begun = true;
+                Poll.pause(POLL);
+            }
+        } catch (IOException failed) {
+            abort(String.valueOf(failed.getMessage()));
+        }
+    }
+
+    private synchronized void mount() throws IOException {
+        for (var each : snapshots.entrySet()) {
+            if (!store.hasEnded()) {
+                mounts.add(each.getValue().mount(each.getKey(), source.module));
+                pins.add(mounts.getLast().pin());
+            }
+        }
+    }
+
+    /** Ends the freeze, and returns when the directories are no longer covered. */
+    public synchronized void unmount() throws IOException {
+        abort(Secondary.ROLE_CHANGED);
+        while (!pins.isEmpty()) {
+            pins.removeLast().close();
+        }
+        while (!mounts.isEmpty()) {
+            mounts.getLast().abort(); // Closing would first wait for copies in other namespaces.
+            mounts.removeLast().close();
+        }
     }
 
     @Override
@@ -59,84 +124,32 @@ final class Freeze implements FrozenFiles {
     }
 
     @Override
-    public long spooledBytes() {
-        return spool.bytes();
+    public long savedBytes() {
+        return store.bytes();
+    }
+
+    @Override
+    public List<Path> unread() {
+        return unread;
     }
 
     @Override
     public String failure() {
-        return Objects.requireNonNullElse(ending.get(), "");
+        return store.failure();
     }
 
     @Override
-    public void release() {
-        abort("");
+    public synchronized void release() throws IOException {
+        for (int i = 0; i < pins.size(); i++) {
+            if (!pins.get(i).isAttached() || mounts.get(i).hasEnded()) {
+                abort("the snapshot at %s was unmounted".formatted(pins.get(i).mount().point()));
+            }
+        }
+        store.end("");
     }
 
     @Override
     public void abort(String why) {
-        if (ending.compareAndSet(null, why)) {
-            wake.run();
-        }
-    }
-
-    private boolean holds() {
-        return ending.get() == null;
-    }
-
-    /** Occupies the applier thread until the freeze has ended and the spool is applied. */
-    void run(QueuedFrame.Session session, Frames frames) throws IOException, Refused {
-        try (spool) {
-            session.applier().closeWrittenFiles();
-            begun = true;
-            QueuedFrame left = null;
-            while (holds()) {
-                left = store(frames.poll(this::holds), frames);
-            }
-            catchUp(session, frames, left);
-        } finally {
-            abort("the secondary cannot write to its disk");
-            finished = true;
-        }
-    }
-
-    /**
-     * Spools one new byte for every two that it applies, so the primary is slowed down but never
-     * blocked for long, and the spool becomes empty under any load.
-     */
-    private void catchUp(QueuedFrame.Session session, Frames frames, @Nullable QueuedFrame unstored)
-            throws IOException, Refused {
-        QueuedFrame left = unstored;
-        long credit = 0;
-        while (spool.bytes() > 0 && !frames.isClosed()) {
-            QueuedFrame oldest = spool.take(session);
-            frames.apply(oldest);
-            credit += oldest.bytes() / 2;
-            while (credit > 0) {
-                QueuedFrame next = left != null ? left : frames.poll(() -> false);
-                left = store(next, frames);
-                credit = next == null || left != null ? 0 : credit - next.bytes();
-            }
-        }
-        if (left != null && !frames.isClosed()) {
-            frames.apply(left);
-            frames.free(left);
-        }
-        session.applier().closeWrittenFiles();
-    }
-
-    /** Returns the frame if the spool cannot take it. */
-    private @Nullable QueuedFrame store(@Nullable QueuedFrame frame, Frames frames) {
-        if (frame == null) {
-            return null;
-        }
-        try {
-            spool.add(frame);
-        } catch (IOException full) {
-            abort("the spool cannot take more changes: " + full.getMessage());
-            return frame;
-        }
-        frames.free(frame);
-        return null;
+        store.end(why);
     }
 }

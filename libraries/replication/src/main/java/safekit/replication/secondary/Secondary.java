@@ -2,7 +2,6 @@ package safekit.replication.secondary;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,7 +10,6 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +21,6 @@ import safekit.core.replication.FileId;
 import safekit.core.replication.Receiver;
 import safekit.linux.concurrent.Interrupts;
 import safekit.linux.concurrent.Threads;
-import safekit.replication.settings.FrozenFiles;
 import safekit.replication.settings.Report;
 import safekit.replication.stream.Connection;
 import safekit.replication.stream.Link;
@@ -45,7 +42,7 @@ public final class Secondary {
         CLOSED
     }
 
-    private static final String ROLE_CHANGED = "this node has left its role as secondary";
+    static final String ROLE_CHANGED = "this node has left its role as secondary";
     private static final long IDLE_NANOS = 1_000_000_000;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -188,9 +185,7 @@ public final class Secondary {
         lock.lock();
         try {
             abortFreeze(ROLE_CHANGED);
-            while (isFrozen() && !closed) {
-                changed.awaitUninterruptibly();
-            }
+
             long left = timeoutNanos;
             queueCloseFiles();
             long end = backlog.end();
@@ -227,24 +222,21 @@ public final class Secondary {
     // ---- backups
 
     /** Freezes the files after everything that was received so far, or fails with the reason. */
-    public FrozenFiles freeze(Path spoolDirectory, long spoolBytes) throws IOException {
+    public Freeze freeze(Freeze.Source source) throws IOException {
         lock.lock();
         try {
             QueuedFrame.Session now = session;
             if (now == null || !accepts(now)) {
                 throw new IOException(ROLE_CHANGED);
             }
-            if (!acknowledger.onReceipt()) {
-                throw new IOException(
-                        "with async=\"none\", each change must be written to the secondary's files at once. Set async=\"second\" in <rfs>, and restart the module on the secondary");
-            }
+
             if (isFrozen()) {
                 throw new IOException("another backup is running");
             }
             if (verification.blocksFreeze()) {
                 throw new IOException("rfsverify is running");
             }
-            var next = new Freeze(new Spool(spoolDirectory, spoolBytes), () -> locked(() -> {}));
+            var next = new Freeze(source, () -> backlog.isFull() || !acknowledger.onReceipt());
             freeze = next;
             backlog.add(QueuedFrame.freeze(now));
             changed.signalAll();
@@ -263,46 +255,6 @@ public final class Secondary {
         Freeze latest = freeze;
         if (latest != null) {
             latest.abort(why);
-        }
-    }
-
-    /**
-     * The backlog as a freeze sees it. It never passes an item that {@link #queueCloseFiles} has
-     * queued.
-     */
-    private final class SessionFrames implements Freeze.Frames {
-        private final QueuedFrame.Session frozen;
-
-        SessionFrames(QueuedFrame.Session frozen) {
-            this.frozen = frozen;
-        }
-
-        @Override
-        public @Nullable QueuedFrame poll(BooleanSupplier keepWaiting) {
-            lock.lock();
-            try {
-                while (!backlog.frameFollows(frozen) && keepWaiting.getAsBoolean()) {
-                    changed.awaitUninterruptibly();
-                }
-                return backlog.frameFollows(frozen) ? backlog.take() : null;
-            } finally {
-                lock.unlock();
-            }
-        }
-
-        @Override
-        public void apply(QueuedFrame frame) throws IOException, Refused {
-            work(frame, frame.link());
-        }
-
-        @Override
-        public void free(QueuedFrame frame) {
-            locked(() -> backlog.free(frame));
-        }
-
-        @Override
-        public boolean isClosed() {
-            return closed;
         }
     }
 
@@ -330,9 +282,7 @@ public final class Secondary {
                 case ASYNC -> {
                     if (frame.signal() instanceof Signal.Async(boolean receipt)) {
                         acknowledger.setOnReceipt(receipt);
-                        if (!receipt) {
-                            abortFreeze("async was changed to none");
-                        }
+
                         acknowledger.acknowledge(link, now.id(), now.receiver());
                         link.wake();
                     }
@@ -428,7 +378,11 @@ public final class Secondary {
 
     private void work(QueuedFrame item, @Nullable Link link) throws IOException, Refused {
         if (item.isFreeze()) {
-            Objects.requireNonNull(freeze).run(item.session(), new SessionFrames(item.session()));
+            try {
+                item.session().applier().closeWrittenFiles();
+            } finally {
+                Objects.requireNonNull(freeze).begin(); // A failure aborts it.
+            }
             return;
         }
         if (link == null) {

@@ -1,19 +1,26 @@
 package safekit.replication.settings;
 
-/** The files of a secondary while they are kept unchanged for a backup. Thread-safe. */
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The files of a secondary while a snapshot shows them unchanged for a backup. Thread-safe. */
 public interface FrozenFiles {
-    /** Whether everything that was received before the freeze has been applied. */
+    /** Whether the snapshot is mounted, with everything that was received before the freeze. */
     boolean hasBegun();
 
-    /** Whether the freeze has ended, and the spooled changes have been applied. */
+    /** Whether the freeze has ended, and its mounts and space are freed. */
     boolean isFinished();
 
-    long spooledBytes();
+    long savedBytes();
+
+    /** The directories into which no program has looked, once the freeze is finished. */
+    List<Path> unread();
 
     /** Why the files may have changed before {@link #release}; empty if they have not. */
     String failure();
 
-    void release();
+    void release() throws IOException;
 
     /** Does nothing if the freeze has ended already. */
     void abort(String why);

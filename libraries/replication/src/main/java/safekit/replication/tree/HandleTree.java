@@ -85,7 +85,7 @@ public final class HandleTree implements TreeAccess {
         return trees.get(directory);
     }
 
-    private InodeId lower(FileId file) throws IOException {
+    InodeId lower(FileId file) throws IOException {
         if (file.isRoot()) {
             return tree(file).root();
         }

@@ -3,9 +3,11 @@ package safekit.node.module;
 import static safekit.node.module.Requests.word;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.core.ha.generation.SyncPolicy;
 import safekit.core.ha.mirror.Event;
@@ -44,6 +46,14 @@ final class MirrorRequests {
             case "data-page" -> answer.accept(page(words));
             case "failover" -> answer.accept(failover(word(words, 1)));
             case BackupWords.BEGIN -> answer.accept(beginBackup(BackupWords.Begin.parse(words)));
+            case BackupWords.UNREAD ->
+                    answer.accept(
+                            Answer.ok(
+                                    backup == null
+                                            ? ""
+                                            : backup.unread().stream()
+                                                    .map(Path::toString)
+                                                    .collect(Collectors.joining(", "))));
             case BackupWords.STATE -> answer.accept(backupState(Integer.parseInt(word(words, 1))));
             default -> answer.accept(Requests.unknown(words));
         }
@@ -55,7 +65,7 @@ final class MirrorRequests {
             return Answer.error(obstacle);
         }
         try {
-            var command = new BackupCommand(request, replication, parts.home().userVar());
+            var command = new BackupCommand(request, replication, parts.home());
             boolean isFirst = backup == null;
             backup = command;
             if (isFirst) {

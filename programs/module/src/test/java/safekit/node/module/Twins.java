@@ -1,7 +1,6 @@
 package safekit.node.module;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -12,6 +11,7 @@ import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.mirror.Control;
 import safekit.core.ha.mirror.Effect;
 import safekit.core.ha.mirror.Event;
+import safekit.node.home.ModuleHome;
 import safekit.node.module.replication.DataAnswer;
 import safekit.node.module.replication.DataQuestion;
 import safekit.node.module.replication.Replication;
@@ -150,13 +150,8 @@ final class Twins implements Replication {
     }
 
     @Override
-    public FrozenFiles freeze(Path spoolDirectory, long spoolBytes) throws IOException {
+    public FrozenFiles freeze(ModuleHome module, long limit) throws IOException {
         throw new IOException("the module replicates no directory");
-    }
-
-    @Override
-    public List<Path> directories() {
-        return List.of();
     }
 
     @Override

@@ -83,7 +83,7 @@ class BackupRunTest {
                                         "ls -l var/modules/notes /proc/%d/fd"
                                                 .formatted(secondary.moduleProcess()))
                                 .out())
-                .doesNotContain("spool");
+                .doesNotContain("snapshot");
     }
 
     /** Returns when a command that ignores SIGTERM is running. */
@@ -125,6 +125,9 @@ class BackupRunTest {
         secondary.sh("mkdir copy && tar -xf copy.tar -C copy && rm copy.tar").orThrow();
         secondary.sh(Postgres.checkOfCopy("copy")).orThrow();
         secondary.sh("rm -r copy").orThrow();
+        assertThat(secondary.sh(RUN + "-- true").err()).contains("has not read the snapshot");
+        assertThat(secondary.sh("cd replicated && ../" + RUN + "-- stat -f -c %T .").out())
+                .startsWith("fuse");
         assertThat(secondary.sh(RUN + "-- sh -c 'exit 7'").exit()).isEqualTo(7);
         assertThat(primary.sh(RUN + "-- true").toString())
                 .contains("ended with 125", "run the command on " + secondary.name());
@@ -152,13 +155,23 @@ class BackupRunTest {
     }
 
     @Test
-    void a_resync_replaces_the_spool_of_a_secondary_that_lost_power() {
+    void a_secondary_that_loses_power_resyncs() {
         beginHangingBackup("");
         secondary.host().powerOff();
         primary.becomes("ALONE Ready");
         pair.whole();
         primary.swap();
         secondary.becomes("PRIM Ready");
+    }
+
+    @Test
+    void a_killed_module_leaves_no_snapshot() {
+        beginHangingBackup("");
+        secondary.sh("kill -9 " + secondary.moduleProcess()).orThrow();
+        isAborted("");
+        primary.becomes("ALONE Ready");
+        pair.whole();
+        assertThat(secondary.sh("stat -f -c %T replicated").orThrow().out()).doesNotContain("fuse");
     }
 
     @Test
@@ -169,17 +182,18 @@ class BackupRunTest {
     }
 
     @Test
-    void a_full_spool_fails_the_backup_and_not_the_pair() {
-        beginHangingBackup("--spool 30");
+    void a_full_snapshot_fails_the_backup_and_not_the_pair() {
+
         // Each write waits for the secondary, so use few large ones.
         primary.sh("dd if=/dev/zero of=replicated/large bs=1M count=80").orThrow();
-        primary.sh("rm replicated/large").orThrow();
+        beginHangingBackup("--spool 30");
+        primary.sh(": >replicated/large && rm replicated/large").orThrow();
         isAborted("limit of 30 MiB");
         rolesAreUnchanged();
     }
 
     @Test
-    void the_spool_does_not_fill_the_disk() {
+    void the_snapshot_does_not_fill_the_disk() {
         beginHangingBackup("");
         secondary
                 .sh("fallocate -l $(($(df -m --output=avail . | tail -n 1) - 60))M filler")

@@ -125,12 +125,13 @@ class OffSiteBackupTest {
         List<String> before = backups();
         Node primary = pair.primary();
         primary.order("backup", "set", "--spool", "1");
+        primary.sh("head -c 2M /dev/zero >replicated/busy").orThrow();
         primary.host()
                 .launch(
                         primary.host().disk().resolve("writer.out"),
                         "sh",
                         "-c",
-                        "until rm enough; do head -c 2M /dev/zero >replicated/busy; done");
+                        "until rm enough; do head -c 2M /dev/zero 1<>replicated/busy; done");
         assertThat(primary.attempt("backup", "now").err()).contains("limit of 1 MiB");
         primary.sh("touch enough").orThrow();
         awaitStatus(primary, "the latest backup failed on node2");

@@ -5,7 +5,6 @@ import static safekit.core.diagnostics.problem.Text.phrase;
 import java.util.Optional;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.User;
-import safekit.core.config.module.replication.Rfs;
 import safekit.core.diagnostics.problem.Text;
 
 /**
@@ -24,9 +23,7 @@ public final class IsolatedDrillRefusals {
         if (user == null) {
             return Optional.of(phrase("isolated.refused.scripts"));
         }
-        if (config.replication().async() == Rfs.Acknowledgement.NONE) {
-            return Optional.of(phrase("isolated.refused.async"));
-        }
+
         if (sets(user, "REPLACES", "nfs-server.*")
                 || starts(user, "nfs(-kernel)?-server|ksmbd|target|rtslib-fb-targetctl")) {
             return Optional.of(phrase("isolated.refused.kernel"));

@@ -77,8 +77,8 @@ public final class TakeoverForecast {
     }
 
     /**
-     * Why this node may not keep its files frozen for a backup; empty if it may. A switchover waits
-     * for the spool, so it must abort the backup.
+     * Why this node may not keep its files frozen for a backup; empty if it may. A switchover needs
+     * the directories, so it aborts the backup.
      */
     public static String backupObstacle(MirrorState state) {
         Node node = state.node();

@@ -13,6 +13,7 @@ import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.process.ProcessIdentity;
 import safekit.linux.process.Termination;
+import safekit.node.home.ModuleHome;
 import safekit.node.order.BackupWords;
 import safekit.replication.settings.FrozenFiles;
 
@@ -22,18 +23,18 @@ import safekit.replication.settings.FrozenFiles;
  * Thread-safe.
  */
 public final class BackupCommand {
-    private static final long RESERVE_BYTES = 64 << 20;
+
     private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration TIME_TO_TERMINATE = Duration.ofSeconds(5);
 
     private final BackupWords.Begin request;
     private final ProcessIdentity process;
     private final FrozenFiles files;
-    private final List<Path> directories;
+
     private volatile boolean ended;
 
     /** Freezes the files, or fails with the reason. {@link #watch} must follow. */
-    public BackupCommand(BackupWords.Begin request, Replication replication, Path spoolDirectory)
+    public BackupCommand(BackupWords.Begin request, Replication replication, ModuleHome module)
             throws IOException {
         this.request = request;
         ProcessIdentity found = ProcessIdentity.of(request.pid());
@@ -41,8 +42,8 @@ public final class BackupCommand {
             throw new IOException("there is no process " + request.pid());
         }
         process = found;
-        directories = replication.directories();
-        files = replication.freeze(spoolDirectory, (long) request.spoolMib() << 20);
+
+        files = replication.freeze(module, (long) request.spoolMib() << 20);
     }
 
     public int id() {
@@ -63,6 +64,10 @@ public final class BackupCommand {
         return files.failure();
     }
 
+    public List<Path> unread() {
+        return files.unread();
+    }
+
     public List<Problem> problems(String module) {
         ProblemCode code =
                 request.drill() ? ProblemCode.ISOLATED_DRILL_RUNNING : ProblemCode.BACKUP_RUNNING;
@@ -71,7 +76,7 @@ public final class BackupCommand {
                 : List.of(
                         code.here()
                                 .in(module)
-                                .with("used", files.spooledBytes() >> 20)
+                                .with("used", files.savedBytes() >> 20)
                                 .with("limit", request.spoolMib()));
     }
 
@@ -88,7 +93,7 @@ public final class BackupCommand {
                 if (!obstacle.isEmpty()) {
                     files.abort(obstacle);
                 }
-                requireRoomToApply();
+
                 if (!failure().isEmpty()) {
                     Termination.withDescendants(process.id(), TIME_TO_TERMINATE);
                     break;
@@ -100,17 +105,5 @@ public final class BackupCommand {
             files.abort("the command cannot be monitored: " + e.getMessage());
         }
         ended = true;
-    }
-
-    /**
-     * The spool was acknowledged, so a takeover must be able to apply it. Small files take more
-     * space than their changes.
-     */
-    private void requireRoomToApply() {
-        for (Path directory : directories) {
-            if (directory.toFile().getUsableSpace() < 2 * files.spooledBytes() + RESERVE_BYTES) {
-                files.abort("the volume of %s is nearly full".formatted(directory));
-            }
-        }
     }
 }

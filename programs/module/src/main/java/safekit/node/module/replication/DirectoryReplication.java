@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
 import safekit.core.config.module.replication.Rfs;
@@ -28,6 +28,7 @@ import safekit.linux.fuse.FuseOptions;
 import safekit.linux.mount.WriteProtection;
 import safekit.linux.process.OpenPaths;
 import safekit.linux.process.ProcessEntry;
+import safekit.node.home.ModuleHome;
 import safekit.node.module.report.Journal;
 import safekit.node.problem.ProblemFile;
 import safekit.node.setup.ModuleSetup;
@@ -308,12 +309,11 @@ public final class DirectoryReplication implements Replication {
     }
 
     @Override
-    public FrozenFiles freeze(Path spoolDirectory, long spoolBytes) throws IOException {
-        return engine().freeze(spoolDirectory, spoolBytes);
+    public FrozenFiles freeze(ModuleHome module, long limit) throws IOException {
+        return served.freeze(module.name(), engine(), module.userVar(), limit);
     }
 
-    @Override
-    public List<Path> directories() {
+    private List<Path> directories() {
         return IntStream.range(0, directories).mapToObj(served::path).toList();
     }
 

@@ -1,7 +1,6 @@
 package safekit.node.module.replication;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -11,6 +10,7 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.mirror.Effect;
 import safekit.core.ha.mirror.Event;
+import safekit.node.home.ModuleHome;
 import safekit.node.setup.ModuleSetup;
 import safekit.replication.DiskProbe;
 import safekit.replication.settings.FrozenFiles;
@@ -89,9 +89,7 @@ public interface Replication extends AutoCloseable {
     ResyncStatistics progress();
 
     /** Keeps the files of this secondary unchanged for a backup, or fails with the reason. */
-    FrozenFiles freeze(Path spoolDirectory, long spoolBytes) throws IOException;
-
-    List<Path> directories();
+    FrozenFiles freeze(ModuleHome module, long limit) throws IOException;
 
     /** Writes the caches of the images, for as long as that is {@code wanted}. */
     default void syncImages(BooleanSupplier wanted) throws IOException {}

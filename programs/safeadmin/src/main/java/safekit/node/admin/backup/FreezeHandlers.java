@@ -38,11 +38,21 @@ record FreezeHandlers(Mirrors mirrors) {
         return new FrozenDirectories(directories);
     }
 
-    void end(Call call) throws CommandFailed {
+    void end(Call call) throws IOException, CommandFailed {
         await(
                 BackupWords.State.ENDED,
                 call,
                 "the backup was aborted, so its copy must not be used");
+        // The process of an older release refuses this, but has frozen the files for every reader.
+        var unread =
+                mirrors.context()
+                        .calls()
+                        .call(mirrors.home(call.module()).name(), BackupWords.UNREAD);
+        if (unread.code() == 0 && !unread.output().isBlank()) {
+            call.warnWithLabel(
+                    "the command has not read the snapshot of %s. If it should have, name that directory itself, and start its container within the command"
+                            .formatted(unread.output().strip()));
+        }
     }
 
     static int limit(Call call, Parameter<Integer> parameter, int usual) throws CommandFailed {

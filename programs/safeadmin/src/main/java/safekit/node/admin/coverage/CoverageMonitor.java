@@ -54,7 +54,10 @@ public final class CoverageMonitor implements ProblemBoard.Source {
             String name, ModuleConfig config, List<String> replicated, Coverage coverage) {
         boolean isPrimary(MountTable mounts) {
             return mounts.mounts().stream()
-                    .filter(mount -> mount.type().equals(MountTable.REPLICATED))
+                    .filter(
+                            mount ->
+                                    mount.type().equals(MountTable.REPLICATED)
+                                            && !mount.isSnapshot())
                     .anyMatch(mount -> replicated.contains(mount.point()));
         }
     }

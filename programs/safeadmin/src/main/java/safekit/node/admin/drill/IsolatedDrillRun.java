@@ -166,7 +166,9 @@ final class IsolatedDrillRun {
         }
     }
 
-    /** Waits for the spooled changes too, because a backup or another drill may follow at once. */
+    /**
+     * Waits until the snapshot is removed, because a backup or another drill may follow at once.
+     */
     private void thaw(Sandbox sandbox) {
         sandbox.stop();
         try {
@@ -184,9 +186,11 @@ final class IsolatedDrillRun {
         try {
             return context.askModule(call, module(), words);
         } catch (IOException | CommandFailed e) {
-            if (String.valueOf(e.getMessage()).contains("the spool cannot take more")) {
+            if (String.valueOf(e.getMessage()).contains(" cannot take more changes")) {
                 throw new DrillStopped(
-                        IsolatedDrillFailure.inconclusive(setup, phrase("isolated.limit.spool")));
+                        IsolatedDrillFailure.inconclusive(
+                                setup,
+                                phrase("isolated.limit.snapshot", String.valueOf(e.getMessage()))));
             }
             throw DrillStopped.interrupted(
                     phrase("isolated.unfrozen", Objects.requireNonNullElse(e.getMessage(), e)));

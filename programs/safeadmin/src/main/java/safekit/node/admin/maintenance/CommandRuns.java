@@ -16,6 +16,8 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.maintenance.Observation;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
+import safekit.linux.mount.Mount;
+import safekit.linux.mount.MountTable;
 import safekit.linux.mount.WriteProtection;
 import safekit.linux.process.ControlGroup;
 import safekit.linux.process.ProcessIdentity;
@@ -93,7 +95,9 @@ public record CommandRuns(
         keeper.blockServices(module, run);
         var writeProtected = new ArrayList<Path>();
         for (Path directory : FreedDirectories.of(config)) {
-            if (WriteProtection.raised(directory)) {
+            if (WriteProtection.raised(directory)
+                    || (MountTable.read().top(directory) instanceof Mount top
+                            && top.isSnapshot())) {
                 writeProtected.add(directory);
                 reporter.warn(
                         "%s: %s. Changes in %s will be discarded."
