@@ -166,12 +166,14 @@ public final class ReplicatedDirectories implements Closeable {
      * may call it.
      */
     public synchronized FrozenFiles freeze(
-            String module, ReplicationEngine engine, Path storage, long limit) throws IOException {
+            String module, ReplicationEngine engine, Path storage, long limit, long reader)
+            throws IOException {
         var directories = new LinkedHashMap<Path, LowerTree>();
         for (int i = 0; i < paths.size(); i++) {
             directories.put(paths.get(i), trees.get(i));
         }
-        freeze = engine.freeze(new Freeze.Source(module, tree, directories, storage, limit));
+        freeze =
+                engine.freeze(new Freeze.Source(module, tree, directories, storage, limit, reader));
         return freeze;
     }
 

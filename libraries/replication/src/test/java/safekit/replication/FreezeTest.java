@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.FileOutputStream;
 import java.io.IOException;
-import safekit.core.ha.mirror.Event;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.core.ha.generation.GenerationComparison;
+import safekit.core.ha.mirror.Event;
 import safekit.linux.fuse.CopyOnWriteView;
 import safekit.linux.process.Program;
 import safekit.replication.settings.FrozenFiles;
@@ -173,6 +173,19 @@ class FreezeTest {
             dropCaches();
             assertThat(sh(view, "cat a/b/file a/b/c/file")).isEqualTo("old\nold\n");
         }
+    }
+
+    @Test
+    void the_next_incremental_backup_gets_what_the_snapshot_has_hidden() throws IOException {
+        String tar = "tar -g ../state --no-check-device -cf ../backup . && tar -xOf ../backup";
+        sh(pair.primary.directory, "echo old >file");
+        FrozenFiles files = freeze(MIB);
+        sh(pair.primary.directory, "echo new >file");
+        awaitApplied();
+        assertThat(sh(pair.secondary.directory, tar)).contains("old");
+        files.release();
+        Host.until(files::isFinished);
+        assertThat(sh(pair.secondary.directory, tar)).contains("new");
     }
 
     @Test

@@ -262,7 +262,13 @@ final class Host implements AutoCloseable {
         directories.put(other, lower.getLast());
         Freeze files =
                 replication.freeze(
-                        new Freeze.Source("repltest", snapshots, directories, storage, limit));
+                        new Freeze.Source(
+                                "repltest",
+                                snapshots,
+                                directories,
+                                storage,
+                                limit,
+                                ProcessHandle.current().pid()));
         freezes.add(files);
         until(files::hasBegun);
         return files;

@@ -242,12 +242,32 @@ public final class FuseMount implements Closeable {
                 throw new IOException(
                         directory + ": a request is still served after " + END.toSeconds() + " s");
             }
-            connection.close();
-            session.close();
-            served.close();
+            free();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /**
+     * Frees a mount after {@link #detach}, however long its threads take. Unlike {@link #close}, it
+     * leaves the directory alone, which may be in use again.
+     */
+    public void closeDetached() throws IOException, InterruptedException {
+        try {
+            abort();
+        } catch (IOException noControl) {
+            // Without fusectl, the connection ends when its last user leaves.
+            System.getLogger(FuseMount.class.getName())
+                    .log(System.Logger.Level.INFO, noControl.getMessage());
+        }
+        boolean _ = session.awaitEnd(Duration.ofMillis(Long.MAX_VALUE));
+        free();
+    }
+
+    private void free() throws IOException {
+        connection.close();
+        session.close();
+        served.close();
     }
 
     private boolean workersEnd(BooleanSupplier diskHangs) throws InterruptedException {

@@ -2,6 +2,7 @@ package safekit.linux.fuse;
 
 import static safekit.linux.fuse.Skeleton.check;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +43,8 @@ final class SnapshotRequests implements View {
         try {
             int result = serveFile(x, served.file(x.request.node()));
             return snapshot.store.hasEnded() ? -Errno.EIO : result;
+        } catch (EOFException _) {
+            return -Errno.EINVAL; // A program has made up an offset in a directory.
         } catch (IOException failed) {
             snapshot.store.end("the snapshot cannot be read: " + failed.getMessage());
             return -Errno.EIO;
@@ -100,7 +103,6 @@ final class SnapshotRequests implements View {
                 Memory.putLong(x.answer.body() + 8, 0); // The root has no generation.
             }
         }
-        snapshot.read = true;
         return AnswerBuffer.ENTRY_BYTES;
     }
 
@@ -189,6 +191,7 @@ final class SnapshotRequests implements View {
         if (blocks != null) {
             blocks.restore(x.answer.body(), from, from + wanted);
         }
+        snapshot.read = true;
         return wanted;
     }
 

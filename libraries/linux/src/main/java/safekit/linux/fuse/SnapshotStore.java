@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.file.LowerTree;
 import safekit.linux.file.VolumeSpace;
 import safekit.linux.sys.Files;
@@ -35,6 +36,10 @@ public final class SnapshotStore implements Closeable {
 
     private final Path directory;
     private final long limit;
+
+    /** Other programs need the volume too. */
+    private final long share;
+
     private final Map<Path, LowerTree> volumes;
     private final BooleanSupplier primaryWaits;
     private final Set<FileChannel> files = ConcurrentHashMap.newKeySet();
@@ -48,6 +53,7 @@ public final class SnapshotStore implements Closeable {
     private long heapBytes;
     private long uncheckedBytes;
     private long stalledNanos;
+    private Deadline stallEnds = Deadline.after(Duration.ZERO);
 
     /**
      * @param limit the most bytes to store in the directory
@@ -61,6 +67,7 @@ public final class SnapshotStore implements Closeable {
         this.limit = limit;
         this.volumes = volumes;
         this.primaryWaits = primaryWaits;
+        share = VolumeSpace.of(directory).freeBytes() / 2;
         file = createFile();
     }
 
@@ -107,6 +114,9 @@ public final class SnapshotStore implements Closeable {
     void write(ByteBuffer data, long position) throws IOException {
         if (stored.addAndGet(data.remaining()) > limit) {
             throw full("it has reached its limit of %d MiB (--spool)".formatted(limit >> 20));
+        }
+        if (stored.get() > share) {
+            throw full("it has taken half of the free space of " + directory);
         }
         beforeUsingDisk(data.remaining());
         for (long at = position; data.hasRemaining(); ) {
@@ -168,7 +178,9 @@ public final class SnapshotStore implements Closeable {
 
     /** Counts time spent on a truncation, which is fast on the primary but must be copied here. */
     void stalled(long nanos) throws IOException {
-        stalledNanos = primaryWaits.getAsBoolean() ? stalledNanos + nanos : 0;
+        long before = stallEnds.hasPassed() ? 0 : stalledNanos;
+        stalledNanos = primaryWaits.getAsBoolean() ? before + nanos : 0;
+        stallEnds = Deadline.after(MAX_STALL);
         if (stalledNanos > MAX_STALL.toNanos()) {
             throw full("saving a large truncated file would keep the application waiting");
         }

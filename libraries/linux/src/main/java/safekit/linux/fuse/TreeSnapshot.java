@@ -6,17 +6,19 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.file.FileStatus;
 import safekit.linux.file.InodeId;
 import safekit.linux.file.LowerFile;
 import safekit.linux.file.LowerTree;
+import safekit.linux.sys.AttributeCalls;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 import safekit.linux.sys.Memory;
@@ -41,7 +43,7 @@ public final class TreeSnapshot {
     final LowerTree tree;
     final SnapshotStore store;
     private final Map<InodeId, Original> changed = new HashMap<>();
-    private final Set<InodeId> created = new HashSet<>();
+    private final Set<InodeId> created = ConcurrentHashMap.newKeySet();
     private final MemorySegment buffer = Arena.ofAuto().allocate(SavedBlocks.BUFFER_BYTES);
     volatile boolean read;
 
@@ -83,9 +85,34 @@ public final class TreeSnapshot {
                 cause -> store.end("the snapshot cannot be served: " + cause));
     }
 
-    /** Whether a program has looked below the top of the mount. */
+    /** Whether a program has read a file or a directory. */
     public boolean wasRead() {
         return read;
+    }
+
+    /**
+     * Renews the ctime of all that has changed, after the end. An incremental backup that compares
+     * it with the time of its last run would otherwise miss the changes between the snapshot and
+     * that time.
+     */
+    public void touchChanged() {
+        var files = new ArrayList<>(created);
+        synchronized (this) {
+            files.addAll(changed.keySet());
+        }
+        for (InodeId each : files) {
+            // It fails for a file that is deleted, or that chattr has locked.
+            int _ =
+                    tree.by(
+                            each,
+                            descriptor ->
+                                    LowerFile.setTimes(
+                                            descriptor,
+                                            0,
+                                            AttributeCalls.NOW,
+                                            0,
+                                            AttributeCalls.OMIT));
+        }
     }
 
     /** Announces a change of attributes, including extended ones and the number of links. */
@@ -155,12 +182,12 @@ public final class TreeSnapshot {
     }
 
     private void save(long newBytes, Saving saving) throws IOException {
-        if (store.hasEnded()) {
-            return;
-        }
+
         try {
             store.beforeUsingDisk(newBytes);
-            saving.run();
+            if (!store.hasEnded()) {
+                saving.run();
+            }
         } catch (IOException | RefusedRequest failed) {
             store.end(Objects.requireNonNullElse(failed.getMessage(), failed.toString()));
             store.close(); // The change may need the space.

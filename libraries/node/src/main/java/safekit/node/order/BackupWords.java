@@ -1,6 +1,7 @@
 package safekit.node.order;
 
 import java.util.List;
+import safekit.core.replication.backup.BackupPlan;
 
 /** The requests about a backup that safeadmin sends to a module process. */
 public final class BackupWords {
@@ -30,8 +31,17 @@ public final class BackupWords {
      */
     public record Begin(int id, int pid, int spoolMib, int seconds, boolean drill) {
         public String[] words() {
+            // The process of a release without snapshots knows only the first limit. It must apply
+            // that much in a failover.
+            int ofSpool = spoolMib == BackupPlan.NO_LIMIT_MIB ? 1024 : spoolMib;
             return new String[] {
-                BEGIN, "" + id, "" + pid, "" + spoolMib, "" + seconds, drill ? "1" : "0"
+                BEGIN,
+                "" + id,
+                "" + pid,
+                "" + ofSpool,
+                "" + seconds,
+                drill ? "1" : "0",
+                "" + spoolMib
             };
         }
 
@@ -40,7 +50,7 @@ public final class BackupWords {
             return new Begin(
                     numbers[0],
                     numbers[1],
-                    numbers[2],
+                    numbers[numbers.length > 5 ? 5 : 2],
                     numbers[3],
                     numbers.length > 4 && numbers[4] == 1);
         }

@@ -15,6 +15,8 @@ import safekit.linux.file.LowerTree;
 import safekit.linux.fuse.FuseMount;
 import safekit.linux.fuse.SnapshotStore;
 import safekit.linux.fuse.TreeSnapshot;
+import safekit.linux.mount.Mount;
+import safekit.linux.mount.MountTable;
 import safekit.linux.mount.PinnedMount;
 import safekit.replication.settings.FrozenFiles;
 import safekit.replication.tree.SnapshotTree;
@@ -33,6 +35,7 @@ public final class Freeze implements FrozenFiles {
     private final List<PinnedMount> pins = new ArrayList<>();
     private final Map<Path, TreeSnapshot> snapshots = new LinkedHashMap<>();
     private volatile List<Path> unread = List.of();
+    private boolean detached;
     private volatile boolean begun;
     private volatile boolean finished;
 
@@ -41,13 +44,15 @@ public final class Freeze implements FrozenFiles {
      *
      * @param directories in the order of the configuration
      * @param storage where up to {@code limit} bytes of old data are saved
+     * @param reader the process that must see the snapshots
      */
     public record Source(
             String module,
             SnapshotTree tree,
             Map<Path, LowerTree> directories,
             Path storage,
-            long limit) {}
+            long limit,
+            long reader) {}
 
     Freeze(Source source, BooleanSupplier primaryWaits) throws IOException {
         this.source = source;
@@ -62,21 +67,28 @@ public final class Freeze implements FrozenFiles {
         Threads.start("snapshot", this::run);
     }
 
-    private void run() {
-        try (store) {
+    private void run() throws InterruptedException {
+        try {
             serve();
-            source.tree.setSnapshots(List.of());
             unmount();
+            store.close();
+            source.tree.setSnapshots(List.of());
+            if (failure().isEmpty()) {
+                snapshots.values().forEach(TreeSnapshot::touchChanged);
+            }
+            unread =
+                    snapshots.entrySet().stream()
+                            .filter(each -> !each.getValue().wasRead())
+                            .map(Map.Entry::getKey)
+                            .toList();
+            snapshots.clear();
+            finished = true;
+            while (!mounts.isEmpty()) {
+                mounts.removeLast().closeDetached();
+            }
         } catch (IOException failed) {
             throw new UncheckedIOException("a snapshot cannot be removed", failed);
         }
-        unread =
-                snapshots.entrySet().stream()
-                        .filter(each -> !each.getValue().wasRead())
-                        .map(Map.Entry::getKey)
-                        .toList();
-        snapshots.clear();
-        finished = true;
     }
 
     private void serve() {
@@ -97,19 +109,30 @@ public final class Freeze implements FrozenFiles {
             if (!store.hasEnded()) {
                 mounts.add(each.getValue().mount(each.getKey(), source.module));
                 pins.add(mounts.getLast().pin());
+                requireVisible(pins.getLast().mount());
             }
+        }
+    }
+
+    private void requireVisible(Mount snapshot) throws IOException {
+        if (MountTable.of(Path.of("/proc/" + source.reader)).mounts().stream()
+                .noneMatch(each -> each.device().equals(snapshot.device()))) {
+            throw new IOException(
+                    "the snapshot of %s does not reach the command's mount namespace: run the command on the host"
+                            .formatted(snapshot.point()));
         }
     }
 
     /** Ends the freeze, and returns when the directories are no longer covered. */
     public synchronized void unmount() throws IOException {
         abort(Secondary.ROLE_CHANGED);
-        while (!pins.isEmpty()) {
-            pins.removeLast().close();
-        }
-        while (!mounts.isEmpty()) {
-            mounts.getLast().abort(); // Closing would first wait for copies in other namespaces.
-            mounts.removeLast().close();
+        if (!detached) {
+            detached = true;
+            pins.forEach(PinnedMount::close);
+            pins.clear();
+            for (FuseMount each : mounts) {
+                boolean _ = each.detach(); // Somebody else may have done it.
+            }
         }
     }
 

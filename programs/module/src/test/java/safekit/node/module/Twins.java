@@ -150,7 +150,7 @@ final class Twins implements Replication {
     }
 
     @Override
-    public FrozenFiles freeze(ModuleHome module, long limit) throws IOException {
+    public FrozenFiles freeze(ModuleHome module, long limit, long reader) throws IOException {
         throw new IOException("the module replicates no directory");
     }
 

@@ -25,7 +25,7 @@ public record BackupPlan(
     public static final int MAX_VERIFY_DAYS = 256;
 
     private static final int VERIFY_DAYS = 7;
-    private static final int NO_LIMIT_MIB = Integer.MAX_VALUE;
+    public static final int NO_LIMIT_MIB = Integer.MAX_VALUE;
 
     public static final BackupPlan DEFAULTS =
             new BackupPlan("", "02:30", 7, 4, 12, NO_LIMIT_MIB, 14_400, VERIFY_DAYS);

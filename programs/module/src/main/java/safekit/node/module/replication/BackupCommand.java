@@ -43,7 +43,7 @@ public final class BackupCommand {
         }
         process = found;
 
-        files = replication.freeze(module, (long) request.spoolMib() << 20);
+        files = replication.freeze(module, (long) request.spoolMib() << 20, request.pid());
     }
 
     public int id() {

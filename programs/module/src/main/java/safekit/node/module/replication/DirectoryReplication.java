@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
 import safekit.core.config.module.replication.Rfs;
@@ -309,8 +309,8 @@ public final class DirectoryReplication implements Replication {
     }
 
     @Override
-    public FrozenFiles freeze(ModuleHome module, long limit) throws IOException {
-        return served.freeze(module.name(), engine(), module.userVar(), limit);
+    public FrozenFiles freeze(ModuleHome module, long limit, long reader) throws IOException {
+        return served.freeze(module.name(), engine(), module.userVar(), limit, reader);
     }
 
     private List<Path> directories() {

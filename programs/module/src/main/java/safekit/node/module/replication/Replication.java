@@ -89,7 +89,7 @@ public interface Replication extends AutoCloseable {
     ResyncStatistics progress();
 
     /** Keeps the files of this secondary unchanged for a backup, or fails with the reason. */
-    FrozenFiles freeze(ModuleHome module, long limit) throws IOException;
+    FrozenFiles freeze(ModuleHome module, long limit, long reader) throws IOException;
 
     /** Writes the caches of the images, for as long as that is {@code wanted}. */
     default void syncImages(BooleanSupplier wanted) throws IOException {}
