@@ -4,9 +4,12 @@ safekit_processes() { on "$1" pgrep -f 'safekit\.node\.(admin|module)\.Main'; }
 oom_victims() { on "$1" dmesg | sed -n 's/.*Out of memory: Killed process [0-9]* (\([^)]*\)).*/\1/p' | sort -u; }
 
 starved=$primary
+# User-Mode Linux hangs for good if its network driver gets no memory.
+on "$starved" sysctl -q vm.min_free_kbytes=24000
 processes=$(safekit_processes "$starved")
 [ "$(wc -l <<<"$processes")" = 2 ] || fail "expected safeadmin and one module process, not: $processes"
-if sql "$(address_of "$starved")" -c "set work_mem = '100GB'; set jit = off; set statement_timeout = '${deadline}s'" \
+if sql "$(address_of "$starved") keepalives_idle=$deadline keepalives_count=1" \
+    -c "set work_mem = '100GB'; set jit = off; set statement_timeout = '${deadline}s'" \
     -c "select count(distinct repeat('x', 100000) || n) from generate_series(1, 100000) n" 2>>"$work/client.log"; then
     fail "the query did not exhaust the memory"
 fi
