@@ -180,7 +180,7 @@ soak: prepare-test $(BUILT)
 	mvn -B -pl libraries/core test -Dtest='RuleFuzzTest,ModulePropertyTest,XmlReaderAgainstWoodstoxTest' \
 	    -Dfuzz.rules=1000000 -Dfuzz.documents=1000000 -Dtest.compiler.level=4 -Dtest.timeout='3 h'
 	$(MAKE) fuzz MINUTES=$(or $(FUZZ_MINUTES),10)
-	mvn -B -pl libraries/replication -am test -Dtest=DifferentialTest -Dsurefire.failIfNoSpecifiedTests=false \
+	mvn -B -pl libraries/replication -am test -Dtest=DifferentialTest,FreezeTest -Dsurefire.failIfNoSpecifiedTests=false \
 	    -Dfsx.operations=$(or $(OPERATIONS),1000000) -Dtest.timeout='3 h'
 	$(LONG_LAB) -Dtest='FaultOn*Test,PostgresTest,SqliteTest,ApplicationsTest' \
 	    $(POWER_OFFS) -Dpower.commit=write -Duntar.files=20000

@@ -102,7 +102,9 @@ class FreezeTest {
             testers.make(pair.primary.directory, plain);
             testers.at(pair.primary.directory, plain);
             testers.run(ROUND);
-            for (int done = 0; done < Integer.getInteger("fsx.operations", ROUND); done += ROUND) {
+            for (int done = 0;
+                    done < Math.min(Integer.getInteger("fsx.operations", ROUND), 50 * ROUND);
+                    done += ROUND) {
                 testers.closeFiles();
                 awaitApplied();
                 String before = sh(pair.secondary.directory, DESCRIBE);
