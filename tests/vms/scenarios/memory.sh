@@ -8,6 +8,13 @@ starved=$primary
 on "$starved" sysctl -q vm.min_free_kbytes=24000
 processes=$(safekit_processes "$starved")
 [ "$(wc -l <<<"$processes")" = 2 ] || fail "expected safeadmin and one module process, not: $processes"
+# Linux 6.1 can thrash for many minutes before it kills. After 10 s, ask it to choose a victim.
+on "$starved" tee /run/limit-thrashing >/dev/null <<'END'
+until [[ $(</proc/meminfo) =~ MemAvailable:\ *[0-9]{1,4}\ kB ]]; do read -rt 1; done
+read -rt 10
+if [[ $(</proc/vmstat) == *'oom_kill 0'* ]]; then echo f >/proc/sysrq-trigger; fi
+END
+on "$starved" systemd-run --quiet --nice=-20 sh -c 'sleep infinity | bash /run/limit-thrashing'
 if sql "$(address_of "$starved") keepalives_idle=$deadline keepalives_count=1" \
     -c "set work_mem = '100GB'; set jit = off; set statement_timeout = '${deadline}s'" \
     -c "select count(distinct repeat('x', 100000) || n) from generate_series(1, 100000) n" 2>>"$work/client.log"; then
