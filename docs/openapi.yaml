@@ -3816,7 +3816,7 @@ paths:
                   type: integer
                   format: int32
                   minimum: 0
-                  description: Abort the backup when the application has written this much; by default 1024
+                  description: Abort the backup when its snapshot has saved this much old data; by default, only free space limits it
                 seconds:
                   type: integer
                   format: int32
