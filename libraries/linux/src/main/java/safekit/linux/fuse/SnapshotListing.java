@@ -30,7 +30,7 @@ final class SnapshotListing implements Closeable {
      * @param type bits 12 to 15 of the mode
      * @param next the offset of the following entry
      */
-    record Item(long inode, int type, byte[] name, long next) {}
+    record Item(long inode, int type, String name, long next) {}
 
     private final FileChannel file;
     private final DataOutputStream out;
@@ -69,7 +69,7 @@ final class SnapshotListing implements Closeable {
             read(
                     0,
                     item -> {
-                        missing.remove(Skeleton.text(item.name()));
+                        missing.remove(item.name());
                         return !missing.isEmpty();
                     });
             file.position(file.size());
@@ -125,7 +125,7 @@ final class SnapshotListing implements Closeable {
             int type = in.readUnsignedByte();
             byte[] name = in.readNBytes(in.readUnsignedByte());
             at += HEADER_BYTES + name.length;
-            if (!reader.test(new Item(inode, type, name, at))) {
+            if (!reader.test(new Item(inode, type, Skeleton.text(name), at))) {
                 return;
             }
         }

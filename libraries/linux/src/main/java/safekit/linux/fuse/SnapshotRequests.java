@@ -6,7 +6,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ import safekit.linux.sys.Memory;
 final class SnapshotRequests implements View {
     final MountState served;
     private final TreeSnapshot snapshot;
-    private final AtomicLong handles = new AtomicLong();
+    private final AtomicInteger handles = new AtomicInteger();
     private final Map<Long, SnapshotListing> listings = new ConcurrentHashMap<>();
 
     SnapshotRequests(TreeSnapshot snapshot) {
@@ -74,13 +74,14 @@ final class SnapshotRequests implements View {
                                             .collect(Collectors.joining())));
             case FuseOpcode.READ, FuseOpcode.LSEEK -> serveData(x, file);
             case FuseOpcode.OPENDIR -> {
-                x.answer.open(0, (int) handles.incrementAndGet(), 0, 0);
+                x.answer.open(0, handles.incrementAndGet(), 0, 0);
                 yield AnswerBuffer.OPEN_BYTES;
             }
             case FuseOpcode.READDIR -> list(x, file, 0);
             case FuseOpcode.READDIRPLUS -> list(x, file, AnswerBuffer.ENTRY_BYTES);
             case FuseOpcode.RELEASEDIR -> {
-                if (listings.remove(x.request.longAt(0)) instanceof SnapshotListing listing) {
+                SnapshotListing listing = listings.remove(x.request.longAt(0));
+                if (listing != null) {
                     listing.close();
                 }
                 yield 0;
@@ -147,7 +148,7 @@ final class SnapshotRequests implements View {
                             DirectoryRequests.entry(
                                     item.inode(),
                                     item.type(),
-                                    item.name(),
+                                    Skeleton.bytes(item.name()),
                                     item.next(),
                                     x.answer.body() + at,
                                     room - at);
@@ -224,9 +225,8 @@ final class SnapshotRequests implements View {
     }
 
     private @Nullable SavedBlocks blocksOf(InodeId file) {
-        return snapshot.changed(file) instanceof TreeSnapshot.Original original
-                ? original.blocks
-                : null;
+        TreeSnapshot.Original original = snapshot.changed(file);
+        return original == null ? null : original.blocks;
     }
 
     @Override

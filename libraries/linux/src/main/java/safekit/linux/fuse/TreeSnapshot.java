@@ -271,7 +271,8 @@ public final class TreeSnapshot {
     }
 
     synchronized Original original(InodeId file) {
-        if (changed.get(file) instanceof Original known) {
+        Original known = changed.get(file);
+        if (known != null) {
             return known;
         }
         var now = new Original();
@@ -298,7 +299,8 @@ public final class TreeSnapshot {
     }
 
     synchronized FileStatus status(InodeId file) {
-        if (changed.get(file) instanceof Original known) {
+        Original known = changed.get(file);
+        if (known != null) {
             return known.status;
         }
         var now = new FileStatus();
@@ -331,6 +333,7 @@ public final class TreeSnapshot {
             return Optional.of(status(tree.root())); // The path has led into the mount over it.
         }
         check(identified);
-        return Optional.of(changed.get(now.id()) instanceof Original file ? file.status : now);
+        Original file = changed.get(now.id());
+        return Optional.of(file == null ? now : file.status);
     }
 }

@@ -139,6 +139,9 @@ class BackupRunTest {
         beginHangingBackup("");
         awaitStatus(primary, "a backup is running on " + secondary.name());
         assertThat(secondary.sh(RUN + "-- true").err()).contains("another backup is running");
+        secondary
+                .sh("safekit/safekit maintenance run -m notes -- touch replicated/discarded")
+                .orThrow();
         assertThat(secondary.attempt("rfsverify").err()).contains("a backup is running");
         primary.host().powerOff();
         secondary.becomes("ALONE Ready");

@@ -95,9 +95,8 @@ public record CommandRuns(
         keeper.blockServices(module, run);
         var writeProtected = new ArrayList<Path>();
         for (Path directory : FreedDirectories.of(config)) {
-            if (WriteProtection.raised(directory)
-                    || (MountTable.read().top(directory) instanceof Mount top
-                            && top.isSnapshot())) {
+            Mount top = MountTable.read().top(directory);
+            if (WriteProtection.raised(directory) || (top != null && top.isSnapshot())) {
                 writeProtected.add(directory);
                 reporter.warn(
                         "%s: %s. Changes in %s will be discarded."
