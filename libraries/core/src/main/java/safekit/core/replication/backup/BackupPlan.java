@@ -25,7 +25,9 @@ public record BackupPlan(
     public static final int MAX_VERIFY_DAYS = 256;
 
     private static final int VERIFY_DAYS = 7;
-    public static final int NO_LIMIT_MIB = Integer.MAX_VALUE;
+
+    /** 16 TiB, the largest file of ext4. It must be a valid value of {@code --spool}. */
+    public static final int NO_LIMIT_MIB = 16 << 20;
 
     public static final BackupPlan DEFAULTS =
             new BackupPlan("", "02:30", 7, 4, 12, NO_LIMIT_MIB, 14_400, VERIFY_DAYS);
