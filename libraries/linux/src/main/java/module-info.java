@@ -21,5 +21,6 @@ module safekit.linux {
     exports safekit.linux.process;
     exports safekit.linux.regex;
     exports safekit.linux.sys;
+    exports safekit.linux.view;
     exports safekit.linux.watch;
 }

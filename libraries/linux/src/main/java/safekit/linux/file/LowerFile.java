@@ -12,6 +12,9 @@ import safekit.linux.sys.Scratch;
  * where nothing else is said. Results are 0 or a length, or the negated errno. Thread-safe.
  */
 public final class LowerFile {
+    /** The prefix of SafeKit's own extended attributes. */
+    public static final String OWN_ATTRIBUTES = "trusted.safekit.";
+
     private LowerFile() {}
 
     /** Fills all fields but the generation. Allocates nothing. */
@@ -148,5 +151,25 @@ public final class LowerFile {
     public static int readLink(int descriptor, long address, int room) {
         long empty = Scratch.mine().path(LowerTree.EMPTY);
         return Directories.readLink(descriptor, empty, address, room);
+    }
+
+    /** Fills the buffer unless the file ends first. Returns the count or a negated errno. */
+    public static int read(int descriptor, long buffer, int size, long offset) {
+        long done = 0;
+        while (done < size) {
+            long count = Files.read(descriptor, buffer + done, size - done, offset + done);
+            if (count == -Errno.EINTR) {
+                continue;
+            }
+            if (count < 0) {
+                // Less than asked would be the end of the file for the kernel.
+                return (int) count;
+            }
+            if (count == 0) {
+                break;
+            }
+            done += count;
+        }
+        return (int) done;
     }
 }

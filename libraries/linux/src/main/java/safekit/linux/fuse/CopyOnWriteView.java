@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import safekit.linux.file.LowerTree;
 import safekit.linux.mount.MountCalls;
+import safekit.linux.view.Skeleton;
 
 /**
  * A writable, throw-away view of a directory that does not change meanwhile. Unlike overlayfs,

@@ -1,6 +1,7 @@
 package safekit.linux.fuse;
 
 import safekit.linux.sys.Errno;
+import safekit.linux.sys.RefusedRequest;
 
 /**
  * Passes each request to the class that serves it. Serving returns the length of the answer's body,

@@ -132,27 +132,7 @@ record FileRequests(MountState served) {
         if (size < 0 || size > x.answer.capacity) {
             return -Errno.EINVAL;
         }
-        return read(descriptor, x.answer.body(), size, offset);
-    }
-
-    /** Fills the buffer unless the file ends first. Returns the count or a negated errno. */
-    static int read(int descriptor, long buffer, int size, long offset) {
-        long done = 0;
-        while (done < size) {
-            long count = Files.read(descriptor, buffer + done, size - done, offset + done);
-            if (count == -Errno.EINTR) {
-                continue;
-            }
-            if (count < 0) {
-                // Less than asked would be the end of the file for the kernel.
-                return (int) count;
-            }
-            if (count == 0) {
-                break;
-            }
-            done += count;
-        }
-        return (int) done;
+        return LowerFile.read(descriptor, x.answer.body(), size, offset);
     }
 
     int allocate(Exchange x) {

@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.concurrent.Threads;
+import safekit.linux.file.LowerFile;
 import safekit.linux.file.LowerTree;
 import safekit.linux.file.SecurityLabel;
 import safekit.linux.mount.Detach;
@@ -25,6 +26,7 @@ import safekit.linux.sys.Memory;
 import safekit.linux.sys.ProcFile;
 import safekit.linux.sys.ResourceLimits;
 import safekit.linux.sys.Scratch;
+import safekit.linux.view.TreeSnapshot;
 
 /**
  * Mounts our file system over a directory. What applications do in the directory goes through us to
@@ -41,7 +43,7 @@ public final class FuseMount implements Closeable {
      * The prefix of the names of our own extended attributes. They exist below the mount only.
      * Through the mount nobody sees or changes one, so none is ever replicated.
      */
-    public static final String OWN_ATTRIBUTES = "trusted.safekit.";
+    public static final String OWN_ATTRIBUTES = LowerFile.OWN_ATTRIBUTES;
 
     /**
      * How long ending the mount may take. It is shorter than the timeout after which the peer takes
@@ -93,6 +95,20 @@ public final class FuseMount implements Closeable {
             Consumer<Throwable> failures)
             throws IOException {
         return mount(directory, module, TYPE, new MountState(tree, sink, options), failures);
+    }
+
+    /**
+     * Mounts a snapshot read-only. It has {@link #TYPE} too, so it is cleaned up like any other
+     * mount if this process dies.
+     */
+    public static FuseMount mount(Path directory, String module, TreeSnapshot snapshot)
+            throws IOException {
+        return mount(
+                directory,
+                module,
+                TYPE,
+                new SnapshotRequests(snapshot).served,
+                cause -> snapshot.store.end("the snapshot cannot be served: " + cause));
     }
 
     static FuseMount mount(

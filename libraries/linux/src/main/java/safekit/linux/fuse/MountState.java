@@ -4,6 +4,7 @@ import safekit.linux.file.InodeId;
 import safekit.linux.file.LowerTree;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
+import safekit.linux.sys.RefusedRequest;
 import safekit.linux.sys.ResourceLimits;
 
 /**

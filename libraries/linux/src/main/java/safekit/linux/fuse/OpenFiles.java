@@ -3,6 +3,7 @@ package safekit.linux.fuse;
 import java.util.BitSet;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
+import safekit.linux.sys.RefusedRequest;
 
 /**
  * Knows which descriptors were given to the kernel as file handles, so that a request with any

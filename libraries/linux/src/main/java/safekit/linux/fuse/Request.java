@@ -2,6 +2,7 @@ package safekit.linux.fuse;
 
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Memory;
+import safekit.linux.sys.RefusedRequest;
 
 /**
  * Reads one request of the kernel from native memory: a header of 40 bytes and a body. Every access

@@ -1,6 +1,6 @@
 package safekit.linux.fuse;
 
-import static safekit.linux.fuse.Skeleton.check;
+import static safekit.linux.view.Skeleton.check;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -12,9 +12,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.file.FileStatus;
 import safekit.linux.file.InodeId;
+import safekit.linux.file.LowerFile;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 import safekit.linux.sys.Memory;
+import safekit.linux.sys.RefusedRequest;
+import safekit.linux.view.InheritedData;
+import safekit.linux.view.SavedBlocks;
+import safekit.linux.view.Skeleton;
+import safekit.linux.view.SnapshotListing;
+import safekit.linux.view.TreeSnapshot;
 
 /** Serves the read-only mount of a {@link TreeSnapshot}. Thread-safe. */
 final class SnapshotRequests implements View {
@@ -155,7 +162,7 @@ final class SnapshotRequests implements View {
                     used[0] = bytes == 0 ? used[0] : at + bytes;
                     return bytes > 0;
                 });
-        snapshot.read = true;
+        snapshot.markRead();
         return used[0];
     }
 
@@ -183,7 +190,7 @@ final class SnapshotRequests implements View {
         int count =
                 descriptor < 0
                         ? 0
-                        : check(FileRequests.read(descriptor, x.answer.body(), wanted, from));
+                        : check(LowerFile.read(descriptor, x.answer.body(), wanted, from));
         SavedBlocks blocks = blocksOf(file);
         if (count < wanted
                 && (blocks == null || blocks.next(from + count, false) < from + wanted)) {
@@ -192,7 +199,7 @@ final class SnapshotRequests implements View {
         if (blocks != null) {
             blocks.restore(x.answer.body(), from, from + wanted);
         }
-        snapshot.read = true;
+        snapshot.markRead();
         return wanted;
     }
 

@@ -9,11 +9,13 @@ import java.util.function.ToIntFunction;
 import safekit.linux.file.FileStatus;
 import safekit.linux.file.InodeId;
 import safekit.linux.file.LowerTree;
-import safekit.linux.fuse.Skeleton.Origin;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 import safekit.linux.sys.Memory;
 import safekit.linux.sys.OpenFlags;
+import safekit.linux.view.InheritedData;
+import safekit.linux.view.Skeleton;
+import safekit.linux.view.Skeleton.Origin;
 
 /**
  * Makes the mount of a {@link Skeleton} look like its source: populates directories before they are

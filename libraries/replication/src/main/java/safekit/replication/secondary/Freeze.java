@@ -13,11 +13,11 @@ import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.file.LowerTree;
 import safekit.linux.fuse.FuseMount;
-import safekit.linux.fuse.SnapshotStore;
-import safekit.linux.fuse.TreeSnapshot;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.linux.mount.PinnedMount;
+import safekit.linux.view.SnapshotStore;
+import safekit.linux.view.TreeSnapshot;
 import safekit.replication.settings.FrozenFiles;
 import safekit.replication.tree.SnapshotTree;
 
@@ -107,7 +107,7 @@ public final class Freeze implements FrozenFiles {
     private synchronized void mount() throws IOException {
         for (var each : snapshots.entrySet()) {
             if (!store.hasEnded()) {
-                mounts.add(each.getValue().mount(each.getKey(), source.module));
+                mounts.add(FuseMount.mount(each.getKey(), source.module, each.getValue()));
                 pins.add(mounts.getLast().pin());
                 requireVisible(pins.getLast().mount());
             }

@@ -12,7 +12,7 @@ import safekit.core.replication.FileId;
 import safekit.core.replication.Moment;
 import safekit.core.replication.Operation;
 import safekit.linux.file.InodeId;
-import safekit.linux.fuse.TreeSnapshot;
+import safekit.linux.view.TreeSnapshot;
 
 /** A tree that announces each change to the snapshots of its directories, while there are any. */
 public final class SnapshotTree extends ForwardingTree {

@@ -1,6 +1,6 @@
-package safekit.linux.fuse;
+package safekit.linux.view;
 
-import static safekit.linux.fuse.Skeleton.check;
+import static safekit.linux.view.Skeleton.check;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -22,7 +22,7 @@ import safekit.linux.sys.Files;
  * The names that a directory had in a {@link TreeSnapshot}. They are kept in a temporary file,
  * because there may be millions. Used by one thread at a time.
  */
-final class SnapshotListing implements Closeable {
+public final class SnapshotListing implements Closeable {
     private static final int HEADER_BYTES = 10;
     private static final int BATCH_BYTES = 32 << 10;
 
@@ -30,12 +30,12 @@ final class SnapshotListing implements Closeable {
      * @param type bits 12 to 15 of the mode
      * @param next the offset of the following entry
      */
-    record Item(long inode, int type, String name, long next) {}
+    public record Item(long inode, int type, String name, long next) {}
 
     private final FileChannel file;
     private final DataOutputStream out;
 
-    SnapshotListing(FileChannel file) {
+    public SnapshotListing(FileChannel file) {
         this.file = file;
         out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)));
     }
@@ -44,7 +44,7 @@ final class SnapshotListing implements Closeable {
      * The directory may change meanwhile. A name is taken from it only while that name is
      * unchanged, and the others are added at the end.
      */
-    void fill(TreeSnapshot snapshot, InodeId directory, DirectoryEntries entries)
+    public void fill(TreeSnapshot snapshot, InodeId directory, DirectoryEntries entries)
             throws IOException {
         for (String dots : List.of(".", "..")) {
             add(dots, snapshot.lookup(directory, dots).orElseThrow());
@@ -114,7 +114,7 @@ final class SnapshotListing implements Closeable {
     }
 
     /** Passes on the entries from an offset, until the reader returns false. */
-    void read(long offset, Predicate<Item> reader) throws IOException {
+    public void read(long offset, Predicate<Item> reader) throws IOException {
         out.flush();
         long end = file.size();
         var in =

@@ -1,11 +1,10 @@
-package safekit.linux.fuse;
+package safekit.linux.view;
 
-import static safekit.linux.fuse.Skeleton.check;
+import static safekit.linux.view.Skeleton.check;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,6 +22,7 @@ import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 import safekit.linux.sys.Memory;
 import safekit.linux.sys.OpenFlags;
+import safekit.linux.sys.RefusedRequest;
 import safekit.linux.sys.Scratch;
 
 /**
@@ -40,18 +40,18 @@ public final class TreeSnapshot {
     /** A deleted file up to this size is copied, and a larger one is kept open. */
     private static final int SMALL_FILE_BYTES = 256 << 10;
 
-    final LowerTree tree;
-    final SnapshotStore store;
+    public final LowerTree tree;
+    public final SnapshotStore store;
     private final Map<InodeId, Original> changed = new HashMap<>();
     private final Set<InodeId> created = ConcurrentHashMap.newKeySet();
     private final MemorySegment buffer = Arena.ofAuto().allocate(SavedBlocks.BUFFER_BYTES);
-    volatile boolean read;
+    private volatile boolean read;
 
     /** A file as it was. The snapshot's lock guards the fields that are not volatile. */
-    static final class Original {
+    public static final class Original {
         final FileStatus status = new FileStatus();
-        Map<String, byte[]> extended = Map.of();
-        byte[] target = {};
+        public Map<String, byte[]> extended = Map.of();
+        public byte[] target = {};
 
         /** The names in a directory that have changed, each with the file that it had. */
         final Map<String, Optional<FileStatus>> names = new HashMap<>();
@@ -59,8 +59,10 @@ public final class TreeSnapshot {
         /** Null until its name changes. */
         @Nullable InodeId parent;
 
-        volatile @Nullable SavedBlocks blocks;
+        public volatile @Nullable SavedBlocks blocks;
         boolean deleted;
+
+        private Original() {}
     }
 
     private interface Saving {
@@ -72,17 +74,8 @@ public final class TreeSnapshot {
         this.store = store;
     }
 
-    /**
-     * Mounts it read-only. The mount has {@link FuseMount#TYPE}, so it is cleaned up like any other
-     * if this process dies.
-     */
-    public FuseMount mount(Path directory, String module) throws IOException {
-        return FuseMount.mount(
-                directory,
-                module,
-                FuseMount.TYPE,
-                new SnapshotRequests(this).served,
-                cause -> store.end("the snapshot cannot be served: " + cause));
+    public void markRead() {
+        read = true;
     }
 
     /** Whether a program has read a file or a directory. */
@@ -261,16 +254,16 @@ public final class TreeSnapshot {
     }
 
     /** Opens the file as it is now. Returns a descriptor or a negated errno. */
-    int open(InodeId file) {
+    public int open(InodeId file) {
         return tree.open(file, OpenFlags.READ_ONLY | OpenFlags.NO_ATIME);
     }
 
     /** Null if the file has not changed yet. */
-    synchronized @Nullable Original changed(InodeId file) {
+    public synchronized @Nullable Original changed(InodeId file) {
         return changed.get(file);
     }
 
-    synchronized Original original(InodeId file) {
+    public synchronized Original original(InodeId file) {
         Original known = changed.get(file);
         if (known != null) {
             return known;
@@ -298,7 +291,7 @@ public final class TreeSnapshot {
         return now;
     }
 
-    synchronized FileStatus status(InodeId file) {
+    public synchronized FileStatus status(InodeId file) {
         Original known = changed.get(file);
         if (known != null) {
             return known.status;
@@ -309,7 +302,7 @@ public final class TreeSnapshot {
     }
 
     /** The file that had this name, which may be "." or "..". */
-    synchronized Optional<FileStatus> lookup(InodeId directory, String name) {
+    public synchronized Optional<FileStatus> lookup(InodeId directory, String name) {
         Original known = changed.get(directory);
         if (name.equals(".") || (name.equals("..") && directory.equals(tree.root()))) {
             return Optional.of(status(directory));

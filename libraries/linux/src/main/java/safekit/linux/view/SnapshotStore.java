@@ -1,4 +1,4 @@
-package safekit.linux.fuse;
+package safekit.linux.view;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -72,7 +72,7 @@ public final class SnapshotStore implements Closeable {
     }
 
     /** On Linux, DELETE_ON_CLOSE removes the name at once. */
-    FileChannel createFile() throws IOException {
+    public FileChannel createFile() throws IOException {
         FileChannel created =
                 FileChannel.open(
                         java.nio.file.Files.createTempFile(directory, "snapshot", ""),
@@ -106,12 +106,12 @@ public final class SnapshotStore implements Closeable {
     }
 
     /** Returns the position of a new range, which reads as zeros and takes no space yet. */
-    long allocate(long bytes) {
+    public long allocate(long bytes) {
         end += bytes;
         return end - bytes;
     }
 
-    void write(ByteBuffer data, long position) throws IOException {
+    public void write(ByteBuffer data, long position) throws IOException {
         if (stored.addAndGet(data.remaining()) > limit) {
             throw full("it has reached its limit of %d MiB (--spool)".formatted(limit >> 20));
         }
@@ -124,7 +124,7 @@ public final class SnapshotStore implements Closeable {
         }
     }
 
-    void read(long buffer, int size, long position) throws IOException {
+    public void read(long buffer, int size, long position) throws IOException {
         ByteBuffer data = Memory.segment(buffer, size).asByteBuffer();
         while (data.hasRemaining()) {
             if (file.read(data, position + data.position()) < 0) {

@@ -1,29 +1,31 @@
-package safekit.linux.fuse;
+package safekit.linux.view;
 
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import safekit.linux.file.LowerFile;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
+import safekit.linux.sys.RefusedRequest;
 
 /**
- * The ranges of a file in a {@link CopyOnWriteView} that still come from the source. They are exact
- * to the byte, so a write never has to copy the rest of a block. Not thread-safe.
+ * The ranges of a file in a copy-on-write view that still come from the source. They are exact to
+ * the byte, so a write never has to copy the rest of a block. Not thread-safe.
  */
-final class InheritedData {
-    static final int SEEK_DATA = 3;
+public final class InheritedData {
+    public static final int SEEK_DATA = 3;
     static final int SEEK_HOLE = 4;
-    static final long END = Long.MAX_VALUE;
+    public static final long END = Long.MAX_VALUE;
 
     /** The start of each range, by its exclusive end. */
     private final NavigableMap<Long, Long> ranges = new TreeMap<>();
 
-    InheritedData(long size) {
+    public InheritedData(long size) {
         ranges.put(size, 0L);
     }
 
     /** Records that a range was overwritten or discarded. */
-    void remove(long from, long to) {
+    public void remove(long from, long to) {
         Map.Entry<Long, Long> range = ranges.higherEntry(from);
         while (from < to && range != null && range.getValue() < to) {
             ranges.remove(range.getKey());
@@ -38,20 +40,20 @@ final class InheritedData {
     }
 
     /** Whether all of this range is inherited. */
-    boolean covers(long from, long to) {
+    public boolean covers(long from, long to) {
         Map.Entry<Long, Long> range = ranges.ceilingEntry(to);
         return range != null && range.getValue() <= from;
     }
 
     /** Reads the inherited parts of a range to their places in the buffer. */
-    void read(int source, long buffer, long from, long to) {
+    public void read(int source, long buffer, long from, long to) {
         for (Map.Entry<Long, Long> range : ranges.tailMap(from, false).entrySet()) {
             if (range.getValue() >= to) {
                 return;
             }
             long start = Math.max(range.getValue(), from);
             int size = (int) (Math.min(range.getKey(), to) - start);
-            int count = FileRequests.read(source, buffer + start - from, size, start);
+            int count = LowerFile.read(source, buffer + start - from, size, start);
             if (Skeleton.check(count) < size) {
                 throw new RefusedRequest(Errno.EIO, "the source of the view has changed");
             }
@@ -59,7 +61,7 @@ final class InheritedData {
     }
 
     /** The first offset from here on with data in either file, or {@link #END}. */
-    long nextData(int source, int placeholder, long from) {
+    public long nextData(int source, int placeholder, long from) {
         long written = seek(placeholder, from, SEEK_DATA);
         for (Map.Entry<Long, Long> range : ranges.tailMap(from, false).entrySet()) {
             long data = seek(source, Math.max(range.getValue(), from), SEEK_DATA);
@@ -71,7 +73,7 @@ final class InheritedData {
     }
 
     /** The first offset from here on with data in neither file, or {@link #END} past the end. */
-    long nextHole(int source, int placeholder, long from) {
+    public long nextHole(int source, int placeholder, long from) {
         long hole = seek(placeholder, from, SEEK_HOLE);
         while (true) {
             Map.Entry<Long, Long> range = ranges.higherEntry(hole);
@@ -87,7 +89,7 @@ final class InheritedData {
         }
     }
 
-    static long seek(int descriptor, long from, int whence) {
+    public static long seek(int descriptor, long from, int whence) {
         long offset = Files.seek(descriptor, from, whence);
         if (offset < 0 && offset != -Errno.ENXIO) {
             throw new RefusedRequest((int) -offset, "lseek failed");

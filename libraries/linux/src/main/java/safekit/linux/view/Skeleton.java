@@ -1,4 +1,4 @@
-package safekit.linux.fuse;
+package safekit.linux.view;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +18,7 @@ import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 import safekit.linux.sys.Memory;
 import safekit.linux.sys.OpenFlags;
+import safekit.linux.sys.RefusedRequest;
 import safekit.linux.sys.Scratch;
 
 /**
@@ -30,9 +31,9 @@ import safekit.linux.sys.Scratch;
  *
  * <p>Failures are thrown as {@link RefusedRequest}. Only {@link #origin} is thread-safe.
  */
-final class Skeleton {
+public final class Skeleton {
     /** The source file that a placeholder stands for. */
-    record Origin(InodeId file, long size, long blocks, int links) {
+    public record Origin(InodeId file, long size, long blocks, int links) {
         private static final int BYTES = 36;
 
         private static byte[] encode(FileStatus status) {
@@ -51,7 +52,7 @@ final class Skeleton {
         }
     }
 
-    private static final byte[] ORIGIN = bytes(FuseMount.OWN_ATTRIBUTES + "origin");
+    private static final byte[] ORIGIN = bytes(LowerFile.OWN_ATTRIBUTES + "origin");
     private static final byte[] ACCESS_ACL = bytes("system.posix_acl_access");
     private static final byte[] DEFAULT_ACL = bytes("system.posix_acl_default");
     private static final int TYPE = 0170000;
@@ -79,7 +80,8 @@ final class Skeleton {
     }
 
     /** Starts a skeleton in {@code tree}. It and {@code staging} are empty and on one mount. */
-    static Skeleton create(LowerTree source, LowerTree tree, LowerTree staging) throws CallFailed {
+    public static Skeleton create(LowerTree source, LowerTree tree, LowerTree staging)
+            throws CallFailed {
         // These exist only if they were inherited from the scratch directory.
         int _ = LowerFile.removeExtended(staging.descriptor(), DEFAULT_ACL);
         int _ = LowerFile.removeExtended(tree.descriptor(), DEFAULT_ACL);
@@ -99,7 +101,7 @@ final class Skeleton {
     }
 
     /** Returns null for what was created in the view, and for a populated directory. */
-    @Nullable Origin origin(InodeId file) {
+    public @Nullable Origin origin(InodeId file) {
         long value = Scratch.mine().value();
         int result = tree.by(file, fd -> LowerFile.extended(fd, ORIGIN, value, Origin.BYTES));
         if (result == -Errno.ENODATA) {
@@ -109,7 +111,7 @@ final class Skeleton {
     }
 
     /** Creates the entries of this file, if it is an unpopulated directory. */
-    void populate(InodeId directory) {
+    public void populate(InodeId directory) {
         Origin origin = origin(directory);
         if (origin == null) {
             return;
@@ -216,7 +218,7 @@ final class Skeleton {
         int length = check(LowerFile.extendedNames(original, buffer, Scratch.VALUE_BYTES));
         String names = new String(Memory.bytesAt(buffer, length), StandardCharsets.ISO_8859_1);
         for (String name : names.split("\0", -1)) {
-            if (!name.isEmpty() && !name.startsWith(FuseMount.OWN_ATTRIBUTES)) {
+            if (!name.isEmpty() && !name.startsWith(LowerFile.OWN_ATTRIBUTES)) {
                 int size = LowerFile.extended(original, bytes(name), buffer, Scratch.VALUE_BYTES);
                 all.put(name, Memory.bytesAt(buffer, check(size)));
             }
@@ -230,16 +232,16 @@ final class Skeleton {
     }
 
     /** Names are kept in strings with one character for each byte. */
-    static String text(byte[] name) {
+    public static String text(byte[] name) {
         return new String(name, StandardCharsets.ISO_8859_1);
     }
 
-    static byte[] bytes(String text) {
+    public static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Returns the result of a system call, or throws if it is a negated errno. */
-    static int check(int result) {
+    public static int check(int result) {
         if (result < 0) {
             throw new RefusedRequest(-result, "a system call failed with errno " + -result);
         }

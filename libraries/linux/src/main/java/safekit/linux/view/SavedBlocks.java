@@ -1,10 +1,11 @@
-package safekit.linux.fuse;
+package safekit.linux.view;
 
-import static safekit.linux.fuse.Skeleton.check;
+import static safekit.linux.view.Skeleton.check;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.BitSet;
+import safekit.linux.file.LowerFile;
 
 /**
  * The old content of those blocks of a file that have changed since a {@link TreeSnapshot}. One
@@ -13,7 +14,7 @@ import java.util.BitSet;
  * <p>A block is saved before it changes. Readers therefore ask the file first and this class
  * afterwards, and never keep a change waiting for the disk.
  */
-final class SavedBlocks {
+public final class SavedBlocks {
     static final int BLOCK = 8192;
     static final int BUFFER_BYTES = 1 << 20;
 
@@ -35,7 +36,7 @@ final class SavedBlocks {
     }
 
     /** The first offset from here on in a block that is saved, or is not; at most the size. */
-    synchronized long next(long from, boolean isSaved) {
+    public synchronized long next(long from, boolean isSaved) {
         int first = (int) (Math.min(from, size) / BLOCK);
         long block = isSaved ? saved.nextSetBit(first) : saved.nextClearBit(first);
         return block < 0 ? size : Math.min(Math.max(from, block * BLOCK), size);
@@ -63,7 +64,7 @@ final class SavedBlocks {
                 continue;
             }
             int bytes = (int) Math.min(end - at, BUFFER_BYTES);
-            if (check(FileRequests.read(file, buffer.address(), bytes, at)) < bytes) {
+            if (check(LowerFile.read(file, buffer.address(), bytes, at)) < bytes) {
                 throw new IOException("a file was truncated without replication");
             }
             store.write(buffer.asSlice(0, bytes).asByteBuffer(), position + at);
@@ -75,7 +76,7 @@ final class SavedBlocks {
     }
 
     /** Puts the saved parts of a range into the buffer, over what was read from the file. */
-    void restore(long buffer, long from, long to) throws IOException {
+    public void restore(long buffer, long from, long to) throws IOException {
         long at = next(from, true);
         while (at < to) {
             long end = Math.min(next(at, false), to);
