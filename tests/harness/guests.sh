@@ -11,6 +11,7 @@
 . "$(dirname "${BASH_SOURCE[0]}")/hosts.sh"
 vms=$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../vms")
 : "${guest_packages:=}" "${guest_hook:=}" "${guest_kernel_arguments:=}" "${guest_memory:=1G}"
+: "${guest_data_disk:=}" # The size of an empty second disk, /dev/ubdb.
 deadline=${VMS_DEADLINE:-600} # Seconds that any condition or command may take.
 net=safekit-vms-$$
 sockets=/run/$net # The path of a socket must be short.
@@ -34,19 +35,24 @@ cpu_of() { # guest
 }
 # The kernel needs the C library of its own release, so it runs in a chroot. It has its own PID namespace,
 # so that all its processes end with it, and its own session, because it signals its process group.
+# It may abort after its shutdown for a reboot, and is then started again without its leftover processes.
 power_on() { # guest
     disconnect "$1"
     # shellcheck disable=SC2016,SC2086 # the inner shell expands; one word for each kernel argument
-    nsenter --net="/run/netns/$net" setsid taskset -c "$(cpu_of "$1")" \
-        unshare --mount --pid --fork --kill-child sh -ec '
+    console=$work/$1.console nsenter --net="/run/netns/$net" setsid taskset -c "$(cpu_of "$1")" \
+        unshare --mount --pid --fork --kill-child --mount-proc sh -ec '
         mount --rbind /dev "$1/dev"
         mount -t proc proc "$1/proc"
         mount -t tmpfs tmpfs "$1/tmp"
         mount --bind "$0" "$1/mnt"
-        TMPDIR=/tmp HOME=/tmp chroot "$@"' "$work" "$image/tree" \
+        until TMPDIR=/tmp HOME=/tmp chroot "$@"; do
+            [ $? = 134 ] && tail -n 3 "$console" | grep -q "^reboot: Restarting system" || exit
+            pkill -KILL -P 1 || true
+            sleep 1
+        done' "$work" "$image/tree" \
         /mnt/start-kernel mem="$guest_memory" ubd0="/mnt/$1.img" root=/dev/ubda rw con=null con0=null,fd:1 \
         "vec0:transport=tap,ifname=$1,mac=02:00:00:00:00:0${1#node}" systemd.hostname="$1" \
-        $guest_kernel_arguments </dev/null > >(cat >>"$work/$1.console") 2>&1 &
+        ${guest_data_disk:+"ubd1=/mnt/$1-data.img"} $guest_kernel_arguments </dev/null > >(cat >>"$work/$1.console") 2>&1 &
     echo $! >"$work/$1.pid"
     disown
 }
@@ -96,6 +102,7 @@ boot_guests() { # release, guests
     configure_ssh
     for guest in "${@:2}"; do
         cp --sparse=always "$image/disk.img" "$work/$guest.img"
+        [ -z "$guest_data_disk" ] || truncate -s "$guest_data_disk" "$work/$guest-data.img"
         ip -n "$net" tuntap add "$guest" mode tap
         ip -n "$net" link set "$guest" gso_max_segs 1 # The guest drops frames that are larger than its MTU.
         plug_in "$guest"
