@@ -8,6 +8,7 @@ import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 import safekit.linux.sys.Memory;
 import safekit.linux.sys.OpenFlags;
+import safekit.linux.sys.ResourceLimits;
 
 /** Serves requests on open files, except writes and syncs. Results as in {@link Dispatch}. */
 record FileRequests(MountState served) {
@@ -23,6 +24,7 @@ record FileRequests(MountState served) {
     private static final int OPEN_KILLS_PRIVILEGES = 1;
     private static final int KEEP_SIZE = 1;
     private static final int SEEK_DATA = 3;
+    private static final int PAGE_BYTES = ResourceLimits.pageSize();
 
     /**
      * The flags with which we open the file below: only whether it is read, written or both.
@@ -79,6 +81,9 @@ record FileRequests(MountState served) {
         }
         boolean direct = (x.request.intAt(0) & OpenFlags.DIRECT) != 0 && backing == Backings.NONE;
         int cache = served.cacheModes.opened(file.inode(), direct) ? UNCACHED : KEEP_CACHE;
+        if (backing == Backings.NONE && (direct || cache == KEEP_CACHE) && served.ownsCache()) {
+            int _ = Files.disableReadahead(descriptor); // The mount reads ahead itself.
+        }
         x.answer.open(offset, descriptor, backing == Backings.NONE ? cache : PASSTHROUGH, backing);
     }
 
@@ -132,7 +137,16 @@ record FileRequests(MountState served) {
         if (size < 0 || size > x.answer.capacity) {
             return -Errno.EINVAL;
         }
-        return LowerFile.read(descriptor, x.answer.body(), size, offset);
+        int count = LowerFile.read(descriptor, x.answer.body(), size, offset);
+        // An append would have to read the partial page at the end of the file again.
+        int wholePages = count & -PAGE_BYTES;
+        if (wholePages <= 0 || !served.ownsCache()) {
+            return count;
+        }
+        x.reply(x.request.unique(), count);
+        // If the file was closed meanwhile, this hint fails or hits another file, harmlessly.
+        int _ = Files.forgetCached(descriptor, offset, wholePages);
+        return Exchange.ANSWERED;
     }
 
     int allocate(Exchange x) {

@@ -2,6 +2,7 @@ package safekit.linux.fuse;
 
 import safekit.linux.file.InodeId;
 import safekit.linux.file.LowerTree;
+import safekit.linux.file.WrittenPages;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 import safekit.linux.sys.RefusedRequest;
@@ -29,11 +30,21 @@ final class MountState {
     final MappableFiles mappable = new MappableFiles();
     final Locks locks = new Locks();
     final ReplyPool replies = new ReplyPool();
+    final WrittenPages writtenPages;
 
     MountState(LowerTree tree, ChangeSink sink, FuseOptions options) {
         this.tree = tree;
         this.sink = sink;
         this.options = options;
+        writtenPages = new WrittenPages(tree);
+    }
+
+    /**
+     * Whether the files below are used only through this mount, so that they need no cache of their
+     * own.
+     */
+    boolean ownsCache() {
+        return !(sink instanceof View);
     }
 
     boolean isSnapshot() {

@@ -37,7 +37,11 @@ final class WriteRequests {
         int descriptor = served.openFiles.of(x.request.longAt(0));
         int size = x.request.intAt(16);
         boolean direct = (x.request.intAt(32) & OpenFlags.DIRECT) != 0;
+        InodeId file = served.file(x.request.node());
         int result = write(x, descriptor, size);
+        if (result == Exchange.ANSWERED && served.ownsCache()) {
+            served.writtenPages.written(file, x.request.longAt(8), size);
+        }
         if (direct && directBytes.addAndGet(size) % WRITEBACK_BYTES < size) {
             int _ = Files.startWriteback(descriptor, 0, 0);
         }

@@ -29,6 +29,8 @@ public final class Files {
     private static final MethodHandle IOCTL = Native.function("ioctl", 3);
 
     private static final int SYNC_FILE_RANGE_WRITE = 2;
+    private static final int RANDOM_ACCESS = 1;
+    private static final int WILL_NEED = 3;
     private static final int DO_NOT_NEED = 4;
 
     private Files() {}
@@ -106,7 +108,21 @@ public final class Files {
      * from the disk.
      */
     public static int forgetCached(int descriptor) {
-        return Call.toInt(ADVISE, descriptor, 0, 0, DO_NOT_NEED);
+        return forgetCached(descriptor, 0, 0);
+    }
+
+    /** The same for the pages that lie entirely in a range; length 0 means to the end. */
+    public static int forgetCached(int descriptor, long offset, long length) {
+        return Call.toInt(ADVISE, descriptor, offset, length, DO_NOT_NEED);
+    }
+
+    /** Starts reading the file's first page into the cache. */
+    public static int cacheFirstPage(int descriptor) {
+        return Call.toInt(ADVISE, descriptor, 0, 1, WILL_NEED);
+    }
+
+    public static int disableReadahead(int descriptor) {
+        return Call.toInt(ADVISE, descriptor, 0, 0, RANDOM_ACCESS);
     }
 
     /** Calls lseek(2) with its own {@code whence}. */
