@@ -63,6 +63,11 @@ final class SnapshotRequests implements View {
             case FuseOpcode.LOOKUP -> lookup(x, file);
             case FuseOpcode.GETATTR -> {
                 x.answer.attributes(snapshot.status(file));
+                if (x.request.node() == MountState.ROOT && !snapshot.readers.hasRead()) {
+                    snapshot.readers.examinesRoot(x.request.pid());
+                    Memory.putLong(
+                            x.answer.body(), 0); // The kernel must ask for the next process too.
+                }
                 yield AnswerBuffer.ATTRIBUTES_BYTES;
             }
             case FuseOpcode.READLINK -> put(x, snapshot.original(file).target);
@@ -162,7 +167,7 @@ final class SnapshotRequests implements View {
                     used[0] = bytes == 0 ? used[0] : at + bytes;
                     return bytes > 0;
                 });
-        snapshot.markRead();
+        snapshot.readers.markRead();
         return used[0];
     }
 
@@ -199,7 +204,7 @@ final class SnapshotRequests implements View {
         if (blocks != null) {
             blocks.restore(x.answer.body(), from, from + wanted);
         }
-        snapshot.markRead();
+        snapshot.readers.markRead();
         return wanted;
     }
 

@@ -42,10 +42,10 @@ public final class TreeSnapshot {
 
     public final LowerTree tree;
     public final SnapshotStore store;
+    public final SnapshotReaders readers;
     private final Map<InodeId, Original> changed = new HashMap<>();
     private final Set<InodeId> created = ConcurrentHashMap.newKeySet();
     private final MemorySegment buffer = Arena.ofAuto().allocate(SavedBlocks.BUFFER_BYTES);
-    private volatile boolean read;
 
     /** A file as it was. The snapshot's lock guards the fields that are not volatile. */
     public static final class Original {
@@ -69,18 +69,10 @@ public final class TreeSnapshot {
         void run() throws IOException;
     }
 
-    public TreeSnapshot(LowerTree tree, SnapshotStore store) {
+    public TreeSnapshot(LowerTree tree, SnapshotStore store, SnapshotReaders readers) {
+        this.readers = readers;
         this.tree = tree;
         this.store = store;
-    }
-
-    public void markRead() {
-        read = true;
-    }
-
-    /** Whether a program has read a file or a directory. */
-    public boolean wasRead() {
-        return read;
     }
 
     /**

@@ -32,6 +32,7 @@ public final class FileEvents implements AutoCloseable {
     private static final ColdCall STATFS = ColdCall.of("statfs", 2);
 
     private static final int FAN_CLOEXEC = 0x1;
+    private static final int FAN_NONBLOCK = 0x2;
     private static final int FAN_REPORT_DFID_NAME = 0xc00;
     private static final int FAN_MARK_ADD = 0x1;
     private static final int FAN_MARK_FLUSH = 0x80;
@@ -40,6 +41,8 @@ public final class FileEvents implements AutoCloseable {
     private static final int FAN_CLOSE_NOWRITE = 0x10;
     private static final int FAN_MOVED_TO = 0x80;
     private static final int FAN_OPEN_EXEC = 0x1000;
+    private static final int FAN_EVENT_ON_CHILD = 0x0800_0000;
+    private static final int FAN_ONDIR = 0x4000_0000;
     private static final int WRITTEN = FAN_CLOSE_WRITE | FAN_MOVED_TO;
     private static final byte INFO_TYPE_DFID_NAME = 2;
 
@@ -69,17 +72,38 @@ public final class FileEvents implements AutoCloseable {
     public record Event(long pid, @Nullable Name file) {}
 
     public FileEvents() throws IOException {
-        this(WRITTEN | FAN_OPEN_EXEC);
+        this(WRITTEN | FAN_OPEN_EXEC, 0);
     }
 
     /** Reports the files that are closed after reading instead, of which there are far more. */
     public static FileEvents ofReads() throws IOException {
-        return new FileEvents(FAN_CLOSE_NOWRITE);
+        return new FileEvents(FAN_CLOSE_NOWRITE, 0);
     }
 
-    private FileEvents(int mask) throws IOException {
+    /**
+     * Reports who has read an open directory or its entries, through any mount. {@link #read} does
+     * not wait.
+     */
+    public static FileEvents ofReadsIn(int directory) throws IOException {
+        var events =
+                new FileEvents(FAN_CLOSE_NOWRITE | FAN_ONDIR | FAN_EVENT_ON_CHILD, FAN_NONBLOCK);
+        try (Arena arena = Arena.ofConfined()) {
+            MARK.run(
+                    events.descriptor,
+                    FAN_MARK_ADD,
+                    events.mask,
+                    directory,
+                    arena.allocateFrom(".").address());
+            return events;
+        } catch (IOException e) {
+            events.close();
+            throw e;
+        }
+    }
+
+    private FileEvents(int mask, int flags) throws IOException {
         this.mask = mask;
-        descriptor = INIT.run(FAN_CLOEXEC | FAN_REPORT_DFID_NAME, OpenFlags.READ_ONLY);
+        descriptor = INIT.run(FAN_CLOEXEC | FAN_REPORT_DFID_NAME | flags, OpenFlags.READ_ONLY);
     }
 
     /** Watches the whole file system that is mounted there, in all mount namespaces. */
@@ -102,7 +126,7 @@ public final class FileEvents implements AutoCloseable {
     /** Waits for events. Those of processes outside our pid namespace are left out. */
     public List<Event> read() throws IOException {
         long length = Files.read(descriptor, buffer.address(), buffer.byteSize());
-        if (length < 0 && length != -Errno.EINTR) {
+        if (length < 0 && length != -Errno.EINTR && length != -Errno.EAGAIN) {
             throw new CallFailed("reading from fanotify", (int) -length);
         }
         var events = new ArrayList<Event>();

@@ -16,6 +16,7 @@ import safekit.linux.fuse.FuseMount;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.linux.mount.PinnedMount;
+import safekit.linux.view.SnapshotReaders;
 import safekit.linux.view.SnapshotStore;
 import safekit.linux.view.TreeSnapshot;
 import safekit.replication.settings.FrozenFiles;
@@ -62,7 +63,13 @@ public final class Freeze implements FrozenFiles {
     /** Called by the applier thread, between two frames. */
     void begin() {
         source.directories.forEach(
-                (path, tree) -> snapshots.put(path, new TreeSnapshot(tree, store)));
+                (path, tree) ->
+                        snapshots.put(
+                                path,
+                                new TreeSnapshot(
+                                        tree,
+                                        store,
+                                        new SnapshotReaders(path, tree, source.reader))));
         source.tree.setSnapshots(List.copyOf(snapshots.values()));
         Threads.start("snapshot", this::run);
     }
@@ -78,9 +85,10 @@ public final class Freeze implements FrozenFiles {
             }
             unread =
                     snapshots.entrySet().stream()
-                            .filter(each -> !each.getValue().wasRead())
+                            .filter(each -> !each.getValue().readers.hasRead())
                             .map(Map.Entry::getKey)
                             .toList();
+            snapshots.values().forEach(each -> each.readers.close());
             snapshots.clear();
             finished = true;
             while (!mounts.isEmpty()) {
@@ -96,6 +104,9 @@ public final class Freeze implements FrozenFiles {
             mount();
             while (!store.hasEnded()) {
                 store.requireSpace(0);
+                for (TreeSnapshot each : snapshots.values()) {
+                    each.readers.poll();
+                }
                 begun = true;
                 Poll.pause(POLL);
             }
@@ -159,6 +170,18 @@ public final class Freeze implements FrozenFiles {
     @Override
     public String failure() {
         return store.failure();
+    }
+
+    @Override
+    public synchronized void abortIfMissed() throws IOException {
+        if (begun && !store.hasEnded()) {
+            for (var each : snapshots.entrySet()) {
+                String mistake = each.getValue().readers.mistake();
+                if (!mistake.isEmpty()) {
+                    abort("the snapshot of %s was not read: %s".formatted(each.getKey(), mistake));
+                }
+            }
+        }
     }
 
     @Override

@@ -17,6 +17,11 @@ public interface FrozenFiles {
     /** The directories into which no program has looked, once the freeze is finished. */
     List<Path> unread();
 
+    /**
+     * Fails a backup whose command has skipped a snapshot, or has read the changing files instead.
+     */
+    void abortIfMissed() throws IOException;
+
     /** Why the files may have changed before {@link #release}; empty if they have not. */
     String failure();
 

@@ -116,6 +116,21 @@ class BackupRunTest {
     }
 
     @Test
+    void a_command_that_misses_the_snapshot_fails() {
+        String tar =
+                RUN
+                        + "-- tar -cf /dev/null --one-file-system --exclude=./var --exclude=./safekit .";
+        assertThat(secondary.sh(tar).exit()).isEqualTo(125);
+        secondary.sh(tar + " replicated").orThrow();
+        secondary.sh(RUN + "-- ls -l").orThrow();
+
+        secondary.sh("mkdir /tmp/view && mount --bind . /tmp/view").orThrow();
+        int below = secondary.sh(RUN + "-- ls /tmp/view/replicated").exit();
+        secondary.sh("umount /tmp/view").orThrow();
+        assertThat(below).isEqualTo(125);
+    }
+
+    @Test
     void tar_sees_no_change_and_its_copy_is_a_database() {
         secondary
                 .sh(

@@ -100,6 +100,9 @@ public final class BackupCommand {
                 }
                 Poll.pause(POLL);
             }
+            if (!request.drill()) {
+                files.abortIfMissed();
+            }
             files.release();
         } catch (IOException e) {
             files.abort("the command cannot be monitored: " + e.getMessage());
