@@ -35,7 +35,7 @@ cpu_of() { # guest
 }
 # The kernel needs the C library of its own release, so it runs in a chroot. It has its own PID namespace,
 # so that all its processes end with it, and its own session, because it signals its process group.
-# It may abort after its shutdown for a reboot, and is then started again without its leftover processes.
+# After a reboot, it is started again without its leftover processes.
 power_on() { # guest
     disconnect "$1"
     # shellcheck disable=SC2016,SC2086 # the inner shell expands; one word for each kernel argument
@@ -46,7 +46,8 @@ power_on() { # guest
         mount -t tmpfs tmpfs "$1/tmp"
         mount --bind "$0" "$1/mnt"
         until TMPDIR=/tmp HOME=/tmp chroot "$@"; do
-            [ $? = 134 ] && tail -n 3 "$console" | grep -q "^reboot: Restarting system" || exit
+            sleep 1 # The console is written through a pipe.
+            tail -n 3 "$console" | grep -q "^reboot: Restarting system" || exit
             pkill -KILL -P 1 || true
             sleep 1
         done' "$work" "$image/tree" \
