@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import safekit.bench.figures.Figure;
 import safekit.bench.figures.Report;
@@ -16,7 +17,7 @@ import safekit.lab.product.Node;
 
 /** Disrupts the primary of one cluster, and measures the longest time without a commit. */
 public final class Disruptions {
-    static final Duration DEADLINE = Duration.ofMinutes(2);
+    static final Duration DEADLINE = Duration.ofMinutes(10);
 
     /** The number of commits that show that the database is working, about half a second's. */
     private static final int STEADY = 25;
@@ -36,11 +37,18 @@ public final class Disruptions {
     private final String target;
     private final DatabaseCluster cluster;
     private final ClientHost client;
+    private final Consumer<Node> load;
     private final Commits commits = new Commits();
     private final Map<String, List<Double>> samples = new LinkedHashMap<>();
 
-    /** The target's name appears in the figures, and names the table that the client fills. */
-    public Disruptions(String target, DatabaseCluster cluster, ClientHost client) {
+    /**
+     * The target's name appears in the figures, and names the table that the client fills.
+     *
+     * @param load is given the primary before each disruption
+     */
+    public Disruptions(
+            String target, DatabaseCluster cluster, ClientHost client, Consumer<Node> load) {
+        this.load = load;
         this.target = target;
         this.cluster = cluster;
         this.client = client;
@@ -76,6 +84,7 @@ public final class Disruptions {
 
     private void disrupt(Kind kind, Duration delay) {
         Node primary = cluster.restoreRedundancy();
+        load.accept(primary);
         int count = commits.count();
         LockSupport.parkNanos(delay.toNanos());
         Await.until("the client commits", DEADLINE, () -> commits.count() > count);
@@ -85,10 +94,12 @@ public final class Disruptions {
             case SWITCHOVER -> cluster.switchOver(primary);
             case POWER_LOSS -> primary.host().powerOff();
         }
+        // Under load, the client may have reconnected before a switchover.
+        int disrupted = commits.count();
         Await.until(
                 "the client commits again after the " + kind.label(),
                 DEADLINE,
-                () -> commits.countAfterReconnect(before) >= STEADY);
+                () -> commits.count() > disrupted && commits.countAfterReconnect(before) >= STEADY);
         addSample(kind.label(), commits.longestGapMillis(before));
         if (kind == Kind.KILL && cluster instanceof SafeKitCluster safekit) {
             long killed = Long.parseLong(primary.sh("cat " + KILL_TIME).orThrow().out().strip());

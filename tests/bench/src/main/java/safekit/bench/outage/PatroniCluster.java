@@ -27,10 +27,16 @@ public final class PatroniCluster implements DatabaseCluster {
     }
 
     private final Pair pair;
+    private final List<String> settings;
     private Timing timing = Timing.DEFAULT;
 
-    /** Reboots the pair's three hosts, which ends SafeKit, and starts etcd and Patroni instead. */
-    public PatroniCluster(Pair pair) {
+    /**
+     * Reboots the pair's three hosts, which ends SafeKit, and starts etcd and Patroni instead.
+     *
+     * @param settings of PostgreSQL, each NAME=VALUE
+     */
+    public PatroniCluster(Pair pair, List<String> settings) {
+        this.settings = settings;
         this.pair = pair;
         pair.lab().hosts().stream().filter(LabHost::isOn).forEach(LabHost::powerOff);
         bootHosts();
@@ -63,7 +69,7 @@ public final class PatroniCluster implements DatabaseCluster {
               data_dir: %4$s
               bin_dir: $(ls -dv /usr/lib/postgresql/*/bin | tail -n 1)
               pgpass: /tmp/pgpass
-              parameters: {unix_socket_directories: /tmp}
+              parameters: {unix_socket_directories: /tmp, %5$s}
               basebackup: {checkpoint: fast}
               pg_hba: [host all all samenet trust, host replication all samenet trust]
               authentication:
@@ -71,7 +77,12 @@ public final class PatroniCluster implements DatabaseCluster {
                 replication: {username: replicator}
             END
             """
-                .formatted(host.name(), address(host), etcdEndpoints(), dataDirectory());
+                .formatted(
+                        host.name(),
+                        address(host),
+                        etcdEndpoints(),
+                        dataDirectory(),
+                        String.join(", ", settings).replace("=", ": "));
     }
 
     @Override

@@ -8,11 +8,14 @@ import safekit.lab.host.Await;
 import safekit.lab.product.Node;
 import safekit.lab.product.Pair;
 
-/** The template postgresql.safe with an arbiter and the default timeouts. */
+/** A database template with an arbiter and the default timeouts. */
 public final class SafeKitCluster implements DatabaseCluster {
     private static final String STOP_TIMES = "/run/bench-stop-times";
 
-    private static final String CREATE =
+    private static final String START_TIME = "/run/bench-start-time";
+
+    /** Creates a PostgreSQL cluster in the directory that is replicated. */
+    public static final String INITDB =
             """
             set -e
             chown postgres replicated
@@ -21,14 +24,23 @@ public final class SafeKitCluster implements DatabaseCluster {
             """;
 
     private final Pair pair;
+    private final String process;
 
-    /** Replaces the module of a pair that has a third node, and starts it. */
     public SafeKitCluster(Pair pair) {
+        this(pair, "postgresql", "postgres", INITDB);
+    }
+
+    /**
+     * Replaces the module of a pair that has a third node, creates the data with a script, and
+     * starts it.
+     */
+    public SafeKitCluster(Pair pair, String template, String process, String create) {
         this.pair = pair;
+        this.process = process;
         pair.nodes().forEach(node -> node.order("module", "uninstall"));
-        pair.node1().sh(CREATE).orThrow();
+        pair.node1().sh(create).orThrow();
         for (Node node : pair.nodes()) {
-            node.order("module", "install", "-M", "1", "postgresql.safe");
+            node.order("module", "install", "-M", "1", template + ".safe");
             node.sh(configureScript(node)).orThrow();
             node.order("config");
             node.sh("sync -f .").orThrow();
@@ -43,11 +55,18 @@ public final class SafeKitCluster implements DatabaseCluster {
         return """
             set -e
             cd safekit/modules/%s
-            sed -i 's|10.1.0.126|%s|; s|/srv/postgresql|%s|
+            sed -i 's|10.1.0.126|%s|; s|/srv/[a-z]*|%s|
+                s|<user>|&<var name="MYSQL_HOME" value="%%DIRECTORY%%"/>|
                 s| recovery="escalate"||; s|<service |&loop_interval="0" |' conf/userconfig.xml
             sed -i '1a date +%%s%%N >>%s' bin/stop_prim
+            sed -i '1a date +%%s%%N >%s' bin/start_prim
             """
-                .formatted(node.module(), pair.virtualAddress(), node.replicated(), STOP_TIMES);
+                .formatted(
+                        node.module(),
+                        pair.virtualAddress(),
+                        node.replicated(),
+                        STOP_TIMES,
+                        START_TIME);
     }
 
     @Override
@@ -78,13 +97,30 @@ public final class SafeKitCluster implements DatabaseCluster {
         Await.until(
                 "process monitoring has begun",
                 Disruptions.DEADLINE,
-                () -> primary.resource("proc.postgres").equals("up"));
+                () -> primary.resource("proc." + process).equals("up"));
         return primary;
     }
 
     @Override
     public void switchOver(Node primary) {
         primary.swap();
+        pair.peer(primary).becomes("PRIM Ready");
+    }
+
+    public void setRecoveryTarget(int seconds) {
+        for (Node node : pair.nodes()) {
+            node.sh(
+                            "sed -i '/macro.*RECOVERY_TARGET/s/\"\"/\"%d\"/' safekit/modules/%s/conf/userconfig.xml"
+                                    .formatted(seconds, node.module()))
+                    .orThrow();
+            node.order("config");
+        }
+        switchOver(restoreRedundancy());
+    }
+
+    /** The {@link Moment} at which start_prim last began on this node. */
+    public static long startedAt(Node node) {
+        return Long.parseLong(node.sh("cat " + START_TIME).orThrow().out().strip());
     }
 
     /** The time from a {@link Moment} until stop_prim next began on this node. */

@@ -20,6 +20,7 @@ public final class Main {
             List.of(
                     new BucketArea(),
                     new ConsoleArea(),
+                    new DatabaseArea(),
                     new FailoverArea(),
                     new FarmArea(),
                     new FootprintArea(),

@@ -47,7 +47,7 @@ final class OutageArea implements Area {
         try (var pair = Pair.open(NotesModule.defaults().withArbiter(Duration.ofSeconds(2)))) {
             BiConsumer<String, DatabaseCluster> measure =
                     (target, cluster) ->
-                            new Disruptions(target, cluster, pair.lab().client())
+                            new Disruptions(target, cluster, pair.lab().client(), _ -> {})
                                     .measure(report, kinds, rounds);
             if (targets.contains(SAFEKIT)) {
                 Area.telling(
@@ -55,7 +55,7 @@ final class OutageArea implements Area {
             }
             List<String> rivals = targets.stream().filter(name -> !name.equals(SAFEKIT)).toList();
             if (!rivals.isEmpty() && hasPatroni(report, pair)) {
-                var patroni = new PatroniCluster(pair);
+                var patroni = new PatroniCluster(pair, List.of());
                 for (String target : rivals) {
                     patroni.setTiming(target.equals(FASTEST) ? Timing.FASTEST : Timing.DEFAULT);
                     Area.telling(patroni::describe, () -> measure.accept(target, patroni));

@@ -82,6 +82,14 @@ final class DataDisk {
         }
     }
 
+    /**
+     * Keeps the machine from caching the image, so that what the host has not cached comes from the
+     * real disk.
+     */
+    void bypassCache() {
+        Shell.must("losetup", "--direct-io=on", device);
+    }
+
     String device() {
         return device;
     }

@@ -30,6 +30,7 @@ public final class Lab implements AutoCloseable {
     private final Thread atExit = new Thread(this::remove, "lab clean-up");
     private @Nullable ClientHost client;
     private boolean removed;
+    private long memoryBytes;
 
     private Lab(@Nullable Path disk, long diskBytes, List<String> lanNames) {
         this.diskBytes = diskBytes;
@@ -74,6 +75,12 @@ public final class Lab implements AutoCloseable {
         return Leftovers.removeDead();
     }
 
+    /** Limits the memory of each host that is made from now on, including its page cache. */
+    public Lab limitMemory(long bytes) {
+        memoryBytes = bytes;
+        return this;
+    }
+
     /** Makes a host, connects it to all lans and switches it on. */
     public LabHost host(String hostName) {
         return host(hostName, new DataDisk(images.resolve(hostName + ".img"), diskBytes));
@@ -90,6 +97,9 @@ public final class Lab implements AutoCloseable {
                 new LabHost.Identity(hostName, number, Leftovers.prefix(name) + hostName, disk);
         var host = new LabHost(identity, data, network, lans);
         hosts.put(hostName, host);
+        if (memoryBytes > 0) {
+            host.limitMemory(MemoryLimit.create(directory, identity.namespace(), memoryBytes));
+        }
         host.powerOn();
         return host;
     }

@@ -28,6 +28,7 @@ public final class LabHost {
     private final Map<String, String> environment = new TreeMap<>();
     private volatile @Nullable RunningHost running;
     private boolean paused;
+    private List<String> launcher = List.of();
 
     LabHost(Identity identity, DataDisk disk, Switch network, List<Lan> lans) {
         this.identity = identity;
@@ -57,6 +58,11 @@ public final class LabHost {
     /** Sets a variable in the environment of all later commands. */
     public void define(String variable, String value) {
         environment.put(variable, value);
+    }
+
+    void limitMemory(MemoryLimit limit) {
+        disk.bypassCache();
+        launcher = limit.enter();
     }
 
     public boolean isOn() {
@@ -113,6 +119,7 @@ public final class LabHost {
 
     private List<String> inside(List<String> command) {
         var line = on().enter();
+        line.addAll(0, launcher);
         line.add("env");
         line.add("--chdir=" + disk());
         environment.forEach((variable, value) -> line.add(variable + "=" + value));

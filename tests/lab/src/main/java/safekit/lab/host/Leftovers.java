@@ -77,6 +77,7 @@ final class Leftovers {
             }
         }
         Images.release(ROOT.resolve(lab));
+        MemoryLimit.removeAll(ROOT.resolve(lab));
         deleteTree(ROOT.resolve(lab));
     }
 
