@@ -9,4 +9,5 @@
   <parameter name="LOGS" label="Directory of binary or redo logs outside the data directory, which is replicated too" type="replicated" use="advanced"/>
   <parameter name="SOCKET" label="Socket for local clients" type="path" use="advanced"/>
   <parameter name="DATABASE_USER" label="Account that runs MariaDB" type="name" use="advanced"/>
+  <parameter name="RECOVERY_TARGET" label="Seconds that crash recovery may take after a failover" use="advanced"/>
 </template>

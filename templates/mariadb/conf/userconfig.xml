@@ -13,6 +13,10 @@
   <macro name="DATABASE_USER" value="mysql"/>
   <!-- The distribution's unit, in which the server runs. Without one, the scripts start the server directly. -->
   <macro name="REPLACES" value=""/>
+  <!-- The seconds that crash recovery may take after a failover. A short time costs throughput. -->
+  <macro name="RECOVERY_TARGET" value=""/>
+  <!-- The MiB of its log that the server replays in a second; by default 10. -->
+  <macro name="REPLAY_SPEED" value=""/>
   <service mode="mirror" recovery="escalate" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
@@ -52,6 +56,8 @@
       <var name="PORT" value="%PORT%"/>
       <var name="SOCKET" value="%SOCKET%"/>
       <var name="REPLACES" value="%REPLACES%"/>
+      <var name="RECOVERY_TARGET" value="%RECOVERY_TARGET%"/>
+      <var name="REPLAY_SPEED" value="%REPLAY_SPEED%"/>
       <var name="APPLICATION_LOG" value="/var/log/mysql/error.log, /var/log/mariadb/mariadb.log, %DIRECTORY%/*.err"/>
     </user>
   </service>

@@ -8,4 +8,5 @@
   <parameter name="PASSWORD" label="Password of that user" when="DATABASE"/>
   <parameter name="CLIENTS" label="Network from which that user may connect" type="network" when="DATABASE"/>
   <parameter name="DATABASE_USER" label="Account that runs PostgreSQL" type="name" use="advanced"/>
+  <parameter name="RECOVERY_TARGET" label="Seconds that crash recovery may take after a failover" use="advanced"/>
 </template>

@@ -16,6 +16,7 @@ import safekit.api.monitoring.ApplicationLogs;
 import safekit.api.monitoring.ClusterStatus;
 import safekit.api.monitoring.CommandHistory;
 import safekit.api.monitoring.Explanation;
+import safekit.api.monitoring.FailoverEstimate;
 import safekit.api.monitoring.HealthFacts;
 import safekit.api.monitoring.HealthReport;
 import safekit.api.monitoring.Layout;
@@ -337,6 +338,12 @@ public final class MonitoringOperations {
     public static final Operation<NodeStatus> STATUS_NODE =
             SUBJECT.peerQuery("status node", Role.MONITOR, NodeStatus.class)
                     .summary("check this node's modules now, and report them with its problems")
+                    .add();
+
+    public static final Operation<FailoverEstimate> STATUS_FAILOVER =
+            SUBJECT.peerQuery("status failover", Role.MONITOR, FailoverEstimate.class)
+                    .summary("estimate how long a failover from this node would take")
+                    .with(MODULE)
                     .add();
 
     public static final Operation<HealthFacts> HEALTHCHECK_FACTS =

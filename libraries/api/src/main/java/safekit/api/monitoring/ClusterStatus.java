@@ -38,6 +38,7 @@ import safekit.core.protocol.bytes.Mismatch;
  * @param standbyStarts the same for isolated drills
  * @param virtualIps of this node's modules; null if none has any
  * @param services of the module that was asked for, on a node that runs it; null if unknown
+ * @param failover of that module; null if it cannot fail over or has no estimate
  */
 public record ClusterStatus(
         String level,
@@ -49,7 +50,8 @@ public record ClusterStatus(
         @Nullable List<PassedDrill> drills,
         @Nullable List<StandbyStart> standbyStarts,
         @Nullable Map<String, List<String>> virtualIps,
-        @Nullable ServiceList services)
+        @Nullable ServiceList services,
+        @Nullable FailoverEstimate failover)
         implements Result {
 
     /**
@@ -222,6 +224,7 @@ public record ClusterStatus(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -236,11 +239,14 @@ public record ClusterStatus(
                 passed.isEmpty() ? null : passed,
                 starts.isEmpty() ? null : starts,
                 virtualIps,
-                services);
+                services,
+                failover);
     }
 
     public ClusterStatus withApplications(
-            Map<String, List<String>> addresses, @Nullable ServiceList list) {
+            Map<String, List<String>> addresses,
+            @Nullable ServiceList list,
+            @Nullable FailoverEstimate estimate) {
         return new ClusterStatus(
                 level,
                 exit,
@@ -251,7 +257,8 @@ public record ClusterStatus(
                 drills,
                 standbyStarts,
                 addresses.isEmpty() ? null : addresses,
-                list);
+                list,
+                estimate);
     }
 
     private static Module module(Verdict.Line line, List<Member> members) {
@@ -365,6 +372,9 @@ public record ClusterStatus(
                             remarks.add(
                                     "%s: virtual IP address %s."
                                             .formatted(module, String.join(", ", addresses))));
+        }
+        if (failover != null) {
+            remarks.add(failover.sentence());
         }
         if (drills != null) {
             drills.forEach(each -> remarks.add(each.sentence()));

@@ -4,6 +4,7 @@ import static safekit.core.config.DurationUnit.MILLISECOND;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.xml.Child;
 import safekit.core.config.xml.Setting;
@@ -42,5 +43,14 @@ public record Heart(
     /** The UDP port of all heartbeats. */
     public int port(int moduleId) {
         return configuredPort == 0 ? ModulePorts.heartbeat(moduleId) : configuredPort;
+    }
+
+    /** How long the secondary waits before it takes over from an unreachable primary. */
+    public Duration takeoverDelay() {
+        if (fencing != null) {
+            return Objects.requireNonNullElse(fencing.heartbeatTimeout(), longestTimeout())
+                    .plus(fencing.delay());
+        }
+        return arbiter == null ? longestTimeout() : arbiter.timeout().multipliedBy(2);
     }
 }

@@ -12,16 +12,19 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
+import safekit.api.Operation;
 import safekit.api.Problem.Code;
+import safekit.api.Result;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.catalog.ServiceOperations;
 import safekit.api.catalog.SuggestedCommands;
 import safekit.api.monitoring.ClusterStatus;
+import safekit.api.monitoring.FailoverEstimate;
 import safekit.api.monitoring.NodeStatus;
 import safekit.api.monitoring.PassedDrill;
-import safekit.api.monitoring.ServiceList;
 import safekit.api.monitoring.StandbyStart;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.network.Heart;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
@@ -34,6 +37,7 @@ import safekit.core.diagnostics.status.Verdict;
 import safekit.core.ha.farm.MemberTable;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
+import safekit.linux.process.Program;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.drill.DrillStore;
 import safekit.node.admin.drill.IsolatedDrillStore;
@@ -45,13 +49,14 @@ import safekit.node.admin.operation.Handlers;
 import safekit.node.cluster.Cluster;
 import safekit.node.errd.Systemctl;
 import safekit.node.home.ModuleHome;
+import safekit.node.script.Scripts;
 import safekit.node.store.Dates;
 
 /**
  * Reports where modules run, whether their data is safe, and what to fix (docs/manual/status.md).
  */
 public final class StatusHandlers {
-    private static final Duration SERVICES_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration DETAILS_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration DATING_INTERVAL = Duration.ofSeconds(15);
 
     private final DaemonContext context;
@@ -71,6 +76,7 @@ public final class StatusHandlers {
         handlers.add(
                 MonitoringOperations.STATUS_NODE,
                 _ -> new NodeStatus(MemberText.print(context.local().asMember(""))));
+        handlers.add(MonitoringOperations.STATUS_FAILOVER, this::estimateFailover);
         context.board().addSource("the status", this::dateProblems);
     }
 
@@ -100,35 +106,64 @@ public final class StatusHandlers {
                 .withDrills(passed, starts)
                 .withApplications(
                         addresses,
-                        call.has(Common.MODULE) ? services(verdict, call.module()) : null);
+                        Systemctl.SYSTEM.isBooted()
+                                ? askServingNode(call, verdict, ServiceOperations.LIST)
+                                : null,
+                        verdict.modules().stream().anyMatch(Verdict.Line::safe)
+                                ? askServingNode(
+                                        call, verdict, MonitoringOperations.STATUS_FAILOVER)
+                                : null);
+    }
+
+    private FailoverEstimate estimateFailover(Call call) throws IOException, CommandFailed {
+        ModuleHome module = context.configured(call);
+        ModuleConfig config = context.modules().requiredConfig(module.name());
+        Heart heart = config.heart();
+        Program.Result estimates =
+                Program.of(context.home().bin().resolve("crash-recovery").toString(), "estimate")
+                        .environment(
+                                Scripts.resolvedEnvironment(
+                                        module, config.user(), call::warnWithLabel))
+                        .run(DETAILS_TIMEOUT);
+        if (heart == null
+                || !estimates.succeeded()
+                || !estimates.output().matches("(\\d{1,9}\n){1,99}")) {
+            throw new CommandFailed(
+                    Code.NOT_FOUND, module.name() + " gives no estimate of its crash recovery");
+        }
+        return new FailoverEstimate(
+                module.name(),
+                heart.takeoverDelay().toSeconds(),
+                estimates.output().lines().mapToLong(Long::parseLong).sum());
     }
 
     /**
-     * The verdict does not depend on the list, so a node that is slow or older is not waited for.
+     * The verdict does not depend on the answer, so a node that is slow or older is not waited for.
      */
-    private @Nullable ServiceList services(Verdict verdict, String module) {
+    private <R extends Record & Result> @Nullable R askServingNode(
+            Call call, Verdict verdict, Operation<R> query) throws CommandFailed {
         List<String> serving =
                 verdict.modules().stream().flatMap(each -> each.serving().stream()).toList();
-        if (serving.isEmpty() || !Systemctl.SYSTEM.isBooted()) {
+        if (serving.isEmpty() || !call.has(Common.MODULE)) {
             return null;
         }
         String node = serving.contains(verdict.self()) ? verdict.self() : serving.getFirst();
-        var request = ServiceOperations.LIST.arguments().with(Common.MODULE, module);
+        var request = query.arguments().with(Common.MODULE, call.module());
         try {
-            return Deadline.after(SERVICES_TIMEOUT)
+            return Deadline.after(DETAILS_TIMEOUT)
                     .await(
                             Threads.call(
-                                    "services",
+                                    query.name(),
                                     () ->
                                             context.client()
                                                     .ask(
                                                             node,
                                                             request,
                                                             NodeClient::request,
-                                                            NodeClient.after(SERVICES_TIMEOUT))));
+                                                            NodeClient.after(DETAILS_TIMEOUT))));
         } catch (IOException | ExecutionException | TimeoutException e) {
             System.getLogger(StatusHandlers.class.getName())
-                    .log(System.Logger.Level.DEBUG, "the services cannot be listed", e);
+                    .log(System.Logger.Level.DEBUG, query.name() + " has failed", e);
             return null;
         }
     }
