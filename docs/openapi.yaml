@@ -10294,6 +10294,8 @@ components:
               type: string
         services:
           $ref: '#/components/schemas/ServiceList'
+        failover:
+          $ref: '#/components/schemas/FailoverEstimate'
       required:
       - level
       - exit
@@ -10917,6 +10919,21 @@ components:
       - name
       - applied
       - offline
+    FailoverEstimate:
+      type: object
+      properties:
+        module:
+          type: string
+        detectionSeconds:
+          type: integer
+          format: int64
+        recoverySeconds:
+          type: integer
+          format: int64
+      required:
+      - module
+      - detectionSeconds
+      - recoverySeconds
     FarmShares:
       type: object
       properties:
