@@ -6,6 +6,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -65,8 +66,8 @@ final class SnapshotRequests implements View {
                 x.answer.attributes(snapshot.status(file));
                 if (x.request.node() == MountState.ROOT && !snapshot.readers.hasRead()) {
                     snapshot.readers.examinesRoot(x.request.pid());
-                    Memory.putLong(
-                            x.answer.body(), 0); // The kernel must ask for the next process too.
+                    // The kernel must ask for the next process too.
+                    Memory.putLong(x.answer.body(), 0);
                 }
                 yield AnswerBuffer.ATTRIBUTES_BYTES;
             }
@@ -109,6 +110,7 @@ final class SnapshotRequests implements View {
         if (status == null) {
             x.answer.noEntry(0);
         } else {
+            snapshot.readers.markRead();
             long node = served.node(status.inode);
             served.inodes.remember(node, status.generation);
             x.answer.entry(0, node, status);
@@ -152,9 +154,13 @@ final class SnapshotRequests implements View {
         }
         Memory.zero(x.answer.body(), room);
         var used = new int[1];
+        var hasEntries = new AtomicBoolean(offset > 0);
         listing.read(
                 Math.max(offset, 0),
                 item -> {
+                    if (!item.name().equals(".") && !item.name().equals("..")) {
+                        hasEntries.set(true);
+                    }
                     int at = used[0] + header;
                     int bytes =
                             DirectoryRequests.entry(
@@ -167,7 +173,10 @@ final class SnapshotRequests implements View {
                     used[0] = bytes == 0 ? used[0] : at + bytes;
                     return bytes > 0;
                 });
-        snapshot.readers.markRead();
+        // tar also lists a mount point that it skips, so only a lookup counts if there are entries.
+        if (!hasEntries.get()) {
+            snapshot.readers.markRead();
+        }
         return used[0];
     }
 

@@ -51,7 +51,7 @@ public final class SnapshotReaders implements AutoCloseable {
         read = true;
     }
 
-    /** Whether a program has read a file or a directory of the snapshot. */
+    /** Whether a program has looked at an entry of the snapshot, or has found it empty. */
     public boolean hasRead() {
         return read;
     }
