@@ -6,7 +6,6 @@ import safekit.bench.database.PostgresEngine;
 import safekit.bench.database.Trial;
 import safekit.bench.database.Workload;
 import safekit.bench.figures.Report;
-import safekit.core.protocol.local.LocalMessage.Request;
 
 /**
  * Measures PostgreSQL and MariaDB at full size: on a plain disk, with a standby and under SafeKit.
