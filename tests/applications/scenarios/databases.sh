@@ -36,7 +36,7 @@ postgresql_faults() {
     meets_recovery_target postgresql 250MB pg postgresql 'show max_wal_size'
     expect 'checkpoint starting: immediate force wait' on "$secondary" cat /var/log/postgresql/postgresql-15-main.log
 }
-mariadb_faults() { meets_recovery_target mariadb $((50 << 20)) maria mariadb 'select newpostgresql_init() {innodb_log_file_size'; }
+mariadb_faults() { meets_recovery_target mariadb $((50 << 20)) maria mariadb 'select @@innodb_log_file_size'; }
 
 newpostgresql_init() {
     init newpostgresql postgresql.safe --ip 10.1.0.102 --directory /srv/new/pg --set PORT=5433 --set DATABASE=My-Shop \
