@@ -40,6 +40,9 @@ record AttributeRequests(MountState served, FileRequests files) {
         int result;
         if ((x.request.intAt(0) & GETATTR_BY_HANDLE) != 0) {
             result = LowerFile.status(served.openFiles.of(x.request.longAt(8)), x.status);
+            if (result == 0 && served.appends.consume(x.request.node(), x.status.size)) {
+                x.invalidateAttributes();
+            }
         } else {
             InodeId file = served.file(x.request.node());
             result = by(file, descriptor -> LowerFile.status(descriptor, x.status));

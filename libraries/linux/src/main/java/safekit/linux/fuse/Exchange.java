@@ -25,6 +25,8 @@ final class Exchange {
     static final int BUFFER_BYTES = MAXIMUM_WRITE + 8192;
 
     private static final byte[] EMPTY = {};
+    private static final int NOTIFY_INVAL_INODE = 2;
+    private static final int INVAL_INODE_BYTES = 24;
 
     private final MountState served;
     private final Channel channel;
@@ -57,6 +59,16 @@ final class Exchange {
         int errno = result < 0 ? -result : 0;
         int length = AnswerBuffer.header(answer.address, unique, errno, Math.max(result, 0));
         channel.write(answer.address, length);
+    }
+
+    /** Makes the kernel forget the attributes of the request's file. Overwrites the answer. */
+    void invalidateAttributes() {
+        Memory.putLong(answer.body(), request.node());
+        Memory.putLong(answer.body() + 8, -1); // A negative offset keeps the cached pages.
+        Memory.putLong(answer.body() + 16, 0);
+        channel.write(
+                answer.address,
+                AnswerBuffer.header(answer.address, 0, -NOTIFY_INVAL_INODE, INVAL_INODE_BYTES));
     }
 
     /**

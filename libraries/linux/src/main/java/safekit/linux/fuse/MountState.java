@@ -29,6 +29,7 @@ final class MountState {
     final UnnamedFiles unnamed = new UnnamedFiles();
     final MappableFiles mappable = new MappableFiles();
     final Locks locks = new Locks();
+    final Appends appends = new Appends();
     final ReplyPool replies = new ReplyPool();
     final WrittenPages writtenPages;
 

@@ -73,6 +73,7 @@ final class WriteRequests {
                 return -refused;
             }
             long count = writeBelow(x, descriptor, data);
+            served.appends.written(x.request.node(), x.change.offset + count);
             // After a short write the application learns how much, and the sink that it failed.
             int errno = count < 0 ? (int) -count : count < size ? Errno.ENOSPC : 0;
             // The kernel follows an O_DSYNC write with an fsync, unless the file is uncached.
