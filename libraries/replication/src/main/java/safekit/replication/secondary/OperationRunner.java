@@ -24,11 +24,24 @@ import safekit.replication.tree.TreeAccess;
 /**
  * Carries out received operations, and answers those that need it: a comparison at once, a sync
  * when the disk has done it. The applier thread calls {@link #run}.
- *
- * @param diskExecutor where the disk is synced
- * @param closed whether the process ends
  */
-record OperationRunner(TreeAccess tree, Executor diskExecutor, BooleanSupplier closed) {
+final class OperationRunner {
+    private final TreeAccess tree;
+    private final Executor diskExecutor;
+    private final BooleanSupplier closed;
+    private final EarlyWriteback writeback;
+
+    /**
+     * @param diskExecutor where the disk is synced
+     * @param closed whether the process ends
+     */
+    OperationRunner(TreeAccess tree, Executor diskExecutor, BooleanSupplier closed) {
+        this.tree = tree;
+        this.diskExecutor = diskExecutor;
+        this.closed = closed;
+        writeback = new EarlyWriteback(tree::startWriteback, this::runAsync);
+    }
+
     /** The primary from which an operation came, and the session. */
     record Peer(Link link, long session) {
         void answer(Signal signal) {
@@ -54,7 +67,9 @@ record OperationRunner(TreeAccess tree, Executor diskExecutor, BooleanSupplier c
             var file = new FileId(WriteCodec.number(in, at), WriteCodec.generation(in, at));
             ByteBuffer data = in.slice(WriteCodec.data(in, at), WriteCodec.length(in, at));
             var modified = new Moment(WriteCodec.seconds(in, at), WriteCodec.nanos(in, at));
-            applier.write(file, WriteCodec.offset(in, at), data, modified);
+            long offset = WriteCodec.offset(in, at);
+            applier.write(file, offset, data, modified);
+            applier.file(file).ifPresent(own -> writeback.written(own, offset, data.capacity()));
         } else if (cursor.opcode() == Opcode.COPY) {
             var file = new FileId(CopyCodec.number(in, at), CopyCodec.generation(in, at));
             ByteBuffer data = in.slice(CopyCodec.data(at), CopyCodec.length(in, at));
