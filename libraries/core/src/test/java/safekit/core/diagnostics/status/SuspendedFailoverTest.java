@@ -54,6 +54,19 @@ class SuspendedFailoverTest {
     }
 
     @Test
+    void a_pair_can_fail_over_unless_that_is_suspended() {
+        assertThat(canFailOver(REPORTS.switchedOff("db", "errd", "root", 1))).isTrue();
+        assertThat(canFailOver(REPORTS.switchedOff("db", "failover", "root", 1))).isFalse();
+        assertThat(canFailOver(maintenance("db"))).isFalse();
+    }
+
+    private static boolean canFailOver(Problem problem) {
+        var line =
+                new Verdict.Line("db", Mode.MIRROR, List.of("node1"), true, "", true, null, null);
+        return new Verdict("node1", List.of(), List.of(line), List.of(problem)).canFailOver();
+    }
+
+    @Test
     void other_modules_and_other_switches_are_not_blamed() {
         for (var other :
                 List.of(maintenance("web"), REPORTS.switchedOff("db", "errd", "root", 1))) {

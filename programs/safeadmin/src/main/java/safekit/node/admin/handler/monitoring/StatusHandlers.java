@@ -109,7 +109,7 @@ public final class StatusHandlers {
                         Systemctl.SYSTEM.isBooted()
                                 ? askServingNode(call, verdict, ServiceOperations.LIST)
                                 : null,
-                        verdict.modules().stream().anyMatch(Verdict.Line::safe)
+                        verdict.canFailOver()
                                 ? askServingNode(
                                         call, verdict, MonitoringOperations.STATUS_FAILOVER)
                                 : null);
