@@ -11,6 +11,7 @@
 . "$(dirname "${BASH_SOURCE[0]}")/hosts.sh"
 vms=$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../vms")
 : "${guest_packages:=}" "${guest_hook:=}" "${guest_kernel_arguments:=}" "${guest_memory:=1G}"
+: "${guest_data_disk:=}" # The size of an empty second disk, /dev/ubdb.
 deadline=${VMS_DEADLINE:-600} # Seconds that any condition or command may take.
 net=safekit-vms-$$
 sockets=/run/$net # The path of a socket must be short.
@@ -52,7 +53,7 @@ power_on() { # guest
         done' "$work" "$image/tree" \
         /mnt/start-kernel mem="$guest_memory" ubd0="/mnt/$1.img" root=/dev/ubda rw con=null con0=null,fd:1 \
         "vec0:transport=tap,ifname=$1,mac=02:00:00:00:00:0${1#node}" systemd.hostname="$1" \
-        $guest_kernel_arguments </dev/null > >(cat >>"$work/$1.console") 2>&1 &
+        ${guest_data_disk:+"ubd1=/mnt/$1-data.img"} $guest_kernel_arguments </dev/null > >(cat >>"$work/$1.console") 2>&1 &
     echo $! >"$work/$1.pid"
     disown
 }
@@ -102,6 +103,7 @@ boot_guests() { # release, guests
     configure_ssh
     for guest in "${@:2}"; do
         cp --sparse=always "$image/disk.img" "$work/$guest.img"
+        [ -z "$guest_data_disk" ] || truncate -s "$guest_data_disk" "$work/$guest-data.img"
         ip -n "$net" tuntap add "$guest" mode tap
         ip -n "$net" link set "$guest" gso_max_segs 1 # The guest drops frames that are larger than its MTU.
         plug_in "$guest"

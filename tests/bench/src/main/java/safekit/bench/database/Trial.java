@@ -2,6 +2,7 @@ package safekit.bench.database;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -33,11 +34,17 @@ public final class Trial implements AutoCloseable {
     private final Engine engine;
     private final String target;
     private final Report report;
+    private final Map<String, List<Double>> baselines;
     private final Pair pair;
     private @Nullable DatabaseCluster cluster;
     private Node primary;
 
-    public Trial(Workload workload, String target, Report report) {
+    /**
+     * @param baselines the samples of the plain disk by figure, which its trial fills in
+     */
+    public Trial(
+            Workload workload, String target, Report report, Map<String, List<Double>> baselines) {
+        this.baselines = baselines;
         this.workload = workload;
         this.engine = workload.engine();
         this.target = target;
@@ -229,7 +236,10 @@ public final class Trial implements AutoCloseable {
                         "%s_%s.%s".formatted(workload.name(), figure, target),
                         unit,
                         samples,
-                        List.of()));
+                        baselines.getOrDefault(figure, List.of())));
+        if (target.equals(PLAIN)) {
+            baselines.put(figure, samples);
+        }
     }
 
     public String describe() {

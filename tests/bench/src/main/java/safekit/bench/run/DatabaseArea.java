@@ -1,5 +1,6 @@
 package safekit.bench.run;
 
+import java.util.HashMap;
 import java.util.List;
 import safekit.bench.database.MariadbEngine;
 import safekit.bench.database.PostgresEngine;
@@ -51,9 +52,10 @@ final class DatabaseArea implements Area {
                                 part.endsWith("_large") ? 3 * SCALE : SCALE,
                                 request.quick() ? 1 : 3,
                                 SECONDS);
+                var baselines = new HashMap<String, List<Double>>();
                 for (String target : targets) {
                     if (applies(part, target)) {
-                        try (var trial = new Trial(workload, target, report)) {
+                        try (var trial = new Trial(workload, target, report, baselines)) {
                             Area.telling(trial::describe, () -> run(trial, part));
                         }
                     }

@@ -21,6 +21,7 @@ public final class Main {
                     new BucketArea(),
                     new ConsoleArea(),
                     new DatabaseArea(),
+                    ScriptArea.DRBD,
                     new FailoverArea(),
                     new FarmArea(),
                     new FootprintArea(),
@@ -28,6 +29,7 @@ public final class Main {
                     new OutageArea(),
                     new ReplicationArea(),
                     new ResyncArea(),
+                    ScriptArea.SCALE,
                     new SimArea(),
                     new WebArea());
     private static final Path RESULTS = Path.of("target/bench");

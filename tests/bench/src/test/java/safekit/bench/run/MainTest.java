@@ -17,7 +17,7 @@ class MainTest {
         assertThat(Main.refusal("speed"))
                 .isEqualTo(
                         "Error: There is no area `speed`."
-                                + " AREA=bucket|console|database|failover|farm|footprint|network|outage|replication|resync|sim|web"
+                                + " AREA=bucket|console|database|drbd|failover|farm|footprint|network|outage|replication|resync|scale|sim|web"
                                 + " can be measured.");
     }
 }

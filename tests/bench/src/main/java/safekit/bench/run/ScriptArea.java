@@ -1,0 +1,67 @@
+package safekit.bench.run;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import safekit.bench.figures.Figure;
+import safekit.bench.figures.Report;
+
+/**
+ * An area that needs hosts with systemd or with their own kernel. A script takes the samples of
+ * each target, as tests/harness/samples.sh describes.
+ */
+record ScriptArea(String name, String script, List<String> targets, String conditions)
+        implements Area {
+    static final Area DRBD =
+            new ScriptArea(
+                    "drbd",
+                    "tests/vms/drbd",
+                    List.of("drbd", "safekit"),
+                    "PostgreSQL on User-Mode Linux guests, where system calls and new processes are many times slower");
+    static final Area SCALE =
+            new ScriptArea(
+                    "scale",
+                    "tests/applications/scale",
+                    List.of("1x", "10x"),
+                    "1x: PostgreSQL with 1.8 GB, and 100,000 small files; default settings, no arbiter");
+
+    @Override
+    public void describe(Report report) {
+        report.remark(conditions);
+    }
+
+    @Override
+    public void measure(Report report, Area.Request request) {
+        for (String target : Area.select(request.targets(), "target", targets)) {
+            var samples = new LinkedHashMap<List<String>, List<Double>>();
+            for (String line : run(target, request.quick() ? 1 : 3)) {
+                List<String> words = List.of(line.split(" ", -1));
+                samples.computeIfAbsent(words.subList(0, 2), _ -> new ArrayList<>())
+                        .add(Double.valueOf(words.get(2)));
+            }
+            samples.forEach(
+                    (key, values) ->
+                            report.add(Figure.median(key.get(0), key.get(1), values, List.of())));
+        }
+    }
+
+    private List<String> run(String target, int rounds) {
+        Path samples = Path.of("target/bench", name + "-" + target + ".txt").toAbsolutePath();
+        try {
+            Process process =
+                    new ProcessBuilder(script, samples.toString(), Integer.toString(rounds), target)
+                            .inheritIO()
+                            .start();
+            if (process.onExit().join().exitValue() != 0) {
+                throw new IllegalStateException(script + " has failed for " + target);
+            }
+            return Files.readAllLines(samples);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+}
