@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * file has no capabilities, and asks for those before the next write. It does not store attributes
  * that were invalidated while it waited for them, and it knows the size from the append anyway.
  *
- * <p>Files share slots, and a wrong guess costs one request. Thread-safe.
+ * <p>Files share slots, and a wrong guess only makes the kernel ask again. Thread-safe.
  */
 final class Appends {
     private static final int SLOTS = 256;

@@ -39,7 +39,7 @@ final class OperationRunner {
         this.tree = tree;
         this.diskExecutor = diskExecutor;
         this.closed = closed;
-        writeback = new EarlyWriteback(tree::startWriteback, this::runAsync);
+        writeback = new EarlyWriteback(this::startWriteback, this::runAsync);
     }
 
     /** The primary from which an operation came, and the session. */
@@ -77,6 +77,14 @@ final class OperationRunner {
             applier.copy(file, CopyCodec.offset(in, at), data);
         } else {
             other(applier, peer, cursor.operation(), sequence);
+        }
+    }
+
+    private void startWriteback(FileId file) {
+        try {
+            tree.startWriteback(file, 0, 0);
+        } catch (IOException deletedMeanwhile) {
+            // Only a hint: the kernel writes what is left, and the next sync reports any error.
         }
     }
 

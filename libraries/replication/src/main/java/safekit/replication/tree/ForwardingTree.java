@@ -172,11 +172,6 @@ public abstract class ForwardingTree implements TreeAccess {
     }
 
     @Override
-    public void startWriteback(FileId file) {
-        below.startWriteback(file);
-    }
-
-    @Override
     public Space space(int directory) throws IOException {
         return below.space(directory);
     }

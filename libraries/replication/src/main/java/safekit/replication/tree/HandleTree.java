@@ -424,15 +424,6 @@ public final class HandleTree implements TreeAccess {
     }
 
     @Override
-    public void startWriteback(FileId file) {
-        try {
-            open(file, OpenFlags.READ_ONLY, descriptor -> Files.startWriteback(descriptor, 0, 0));
-        } catch (IOException deletedMeanwhile) {
-            // Any data that is left is written by the kernel, in its own time.
-        }
-    }
-
-    @Override
     public void sync(FileId file, boolean dataOnly) throws IOException {
         int type = (int) check(tree(file).by(lower(file), LowerFile::type), file);
         if (type == Modes.REGULAR || type == Modes.DIRECTORY) {

@@ -247,9 +247,6 @@ public interface TreeAccess {
     /** fsync(2) or fdatasync(2). */
     void sync(FileId file, boolean dataOnly) throws IOException;
 
-    /** Begins to write a regular file to the disk. Only a hint: the next sync reports any error. */
-    void startWriteback(FileId file);
-
     /** What is free on the file system of a replicated directory. */
     Space space(int directory) throws IOException;
 

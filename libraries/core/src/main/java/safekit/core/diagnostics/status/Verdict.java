@@ -7,12 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.service.Mode;
-import safekit.core.diagnostics.problem.Impact;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.ProblemCode.Trait;
 import safekit.core.diagnostics.problem.Severity;
-import safekit.core.diagnostics.problem.Suspension;
 
 /**
  * Whether everything is all right, and if not, why. {@link StatusEvaluator} derives it from the
@@ -80,21 +78,6 @@ public record Verdict(
         Line unsafe(String words) {
             return new Line(module, mode, serving, known, words, false, commit, protection);
         }
-    }
-
-    /**
-     * For the verdict on one module: whether both nodes have its data, and nothing reported
-     * prevents a failover.
-     */
-    public boolean canFailOver() {
-        return modules.stream().anyMatch(Line::safe)
-                && problems.stream().noneMatch(Verdict::preventsFailover);
-    }
-
-    private static boolean preventsFailover(Problem problem) {
-        Suspension suspension = problem.suspension();
-        return problem.impact() == Impact.CANNOT_TAKE_OVER
-                || (suspension != null && suspension.whyFailoverIsOff().isPresent());
     }
 
     static Verdict of(String self, List<Member> members, List<Line> modules, List<Problem> found) {
