@@ -80,6 +80,14 @@ public record Verdict(
         }
     }
 
+    /** Whether both nodes have the module's data, and the secondary has not suspended failover. */
+    public boolean canFailOver(Line line) {
+        return line.safe()
+                && members.stream()
+                        .filter(member -> !line.serving().contains(member.node()))
+                        .allMatch(member -> member.whyFailoverIsOff(line.module()).isEmpty());
+    }
+
     static Verdict of(String self, List<Member> members, List<Line> modules, List<Problem> found) {
         var unacknowledged = new Verdict(self, members, modules, found);
         List<Problem> problems =

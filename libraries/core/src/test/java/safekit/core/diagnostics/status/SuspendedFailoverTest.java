@@ -55,15 +55,18 @@ class SuspendedFailoverTest {
 
     @Test
     void a_pair_can_fail_over_unless_that_is_suspended() {
-        assertThat(canFailOver(REPORTS.switchedOff("db", "errd", "root", 1))).isTrue();
-        assertThat(canFailOver(REPORTS.switchedOff("db", "failover", "root", 1))).isFalse();
-        assertThat(canFailOver(maintenance("db"))).isFalse();
+        Problem off = REPORTS.switchedOff("db", "failover", "root", 1);
+        assertThat(canFailOver("primary", off)).isTrue();
+        assertThat(canFailOver("secondary", off)).isFalse();
+        assertThat(canFailOver("secondary", maintenance("db"))).isFalse();
+        assertThat(canFailOver("secondary", maintenance("web"))).isTrue();
     }
 
-    private static boolean canFailOver(Problem problem) {
+    private static boolean canFailOver(String node, Problem problem) {
         var line =
-                new Verdict.Line("db", Mode.MIRROR, List.of("node1"), true, "", true, null, null);
-        return new Verdict("node1", List.of(), List.of(line), List.of(problem)).canFailOver();
+                new Verdict.Line("db", Mode.MIRROR, List.of("primary"), true, "", true, null, null);
+        var member = new Member(node, "", List.of(), List.of(problem));
+        return new Verdict(node, List.of(member), List.of(line), List.of()).canFailOver(line);
     }
 
     @Test

@@ -109,7 +109,7 @@ public final class StatusHandlers {
                         Systemctl.SYSTEM.isBooted()
                                 ? askServingNode(call, verdict, ServiceOperations.LIST)
                                 : null,
-                        verdict.canFailOver()
+                        verdict.modules().stream().anyMatch(verdict::canFailOver)
                                 ? askServingNode(
                                         call, verdict, MonitoringOperations.STATUS_FAILOVER)
                                 : null);
@@ -126,6 +126,7 @@ public final class StatusHandlers {
                                         module, config.user(), call::warnWithLabel))
                         .run(DETAILS_TIMEOUT);
         if (heart == null
+                || !config.service().failover()
                 || !estimates.succeeded()
                 || !estimates.output().matches("(\\d{1,9}\n){1,99}")) {
             throw new CommandFailed(
