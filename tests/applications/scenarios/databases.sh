@@ -26,17 +26,17 @@ postgresql_read() { pg postgresql 'table numbers'; }
 postgresql_check() { expect '7MB.*earlier' pg postgresql 'show work_mem; select datname from pg_database'; }
 
 meets_recovery_target() { # module, expected value, query
-    edit "$1" '/macro.*RECOVERY_TARGET/s/""/"5s"/'
+    edit "$1" '/macro.*RECOVERY_TARGET/s/""/"2s"/'
     switch_over "$1"
     verify "$1"
     expect "${@:2}"
     await says '"recoverySeconds": ?[1-9]' on "$secondary" safekit status -m "$1" -o json
 }
 postgresql_faults() {
-    meets_recovery_target postgresql 250MB pg postgresql 'show max_wal_size'
+    meets_recovery_target postgresql 100MB pg postgresql 'show max_wal_size'
     expect 'checkpoint starting: immediate force wait' on "$secondary" cat /var/log/postgresql/postgresql-15-main.log
 }
-mariadb_faults() { meets_recovery_target mariadb $((50 << 20)) maria mariadb 'select @@innodb_log_file_size'; }
+mariadb_faults() { meets_recovery_target mariadb $((40 << 20)) maria mariadb 'select @@innodb_log_file_size'; }
 
 newpostgresql_init() {
     init newpostgresql postgresql.safe --ip 10.1.0.102 --directory /srv/new/pg --set PORT=5433 --set DATABASE=My-Shop \
