@@ -15,7 +15,7 @@
   <macro name="REPLACES" value=""/>
   <!-- The seconds that crash recovery may take after a failover. A short time costs throughput. -->
   <macro name="RECOVERY_TARGET" value=""/>
-  <!-- The MiB of its log that the server replays in a second; by default 10. -->
+  <!-- The MiB of its log that the server replays in a second; by default 20. -->
   <macro name="REPLAY_SPEED" value=""/>
   <service mode="mirror" recovery="escalate" boot="on">
     <heart>
