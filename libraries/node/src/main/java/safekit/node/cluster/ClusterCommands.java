@@ -308,7 +308,7 @@ public final class ClusterCommands {
      * Does {@code cluster genkey} and {@code delkey}. The key in effect stays until the cluster is
      * applied again from the cluster.zip that this writes.
      */
-    public synchronized void key(boolean generate, Reporter reporter)
+    public synchronized void changeKey(boolean generate, Reporter reporter)
             throws IOException, CommandFailed {
         String xml = read(null, reporter::warn);
         byte[] key = generate ? ClusterFiles.newKey() : null;

@@ -42,7 +42,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
     private static final String BEHIND = "!";
 
     private final List<String> nodes;
-    private final ClusterMembers.Surroundings here;
+    private final ClusterMembers.Callbacks here;
     private final MembershipTransport.Setup setup;
     private final MembershipTransport transport;
     private final TableExchange exchange;
@@ -58,7 +58,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
     private record Hint(long at, String sentence) {}
 
     /** Sends nothing before {@link #start}. */
-    ClusterLink(Cluster cluster, long incarnation, ClusterMembers.Surroundings here)
+    ClusterLink(Cluster cluster, long incarnation, ClusterMembers.Callbacks here)
             throws IOException {
         this.here = here;
         ClusterConfig config = cluster.config();
@@ -138,7 +138,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
     }
 
     /** The nodes that are not among {@link #others}, each with the reason as far as it is known. */
-    Map<String, String> silent() {
+    Map<String, String> unreachable() {
         var silent = new TreeMap<String, String>();
         Map<Integer, MemberTable> tables = others;
         for (int node = 0; node < nodes.size(); node++) {
@@ -168,7 +168,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
         return hint == null || System.nanoTime() - hint.at() > timeout ? null : hint;
     }
 
-    boolean isOff(String node) {
+    boolean isDown(String node) {
         int index = nodes.indexOf(node);
         return index >= 0
                 && ((alive >>> index) & 1) == 0
@@ -203,8 +203,8 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
         transport.installed(view);
         if (view.members() != members) {
             members = view.members();
-            here.changed(CommandLogLine.clusterStateUpdated());
-            here.seen();
+            here.logEvent(CommandLogLine.clusterStateUpdated());
+            here.onViewChanged();
         }
     }
 
@@ -238,14 +238,14 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
             if (before != null && now != null) {
                 logChanges(before, now, here);
             }
-            here.seen();
+            here.onViewChanged();
         }
     }
 
     /** Logs which modules of a node have changed. */
-    static void logChanges(MemberTable before, MemberTable now, ClusterMembers.Surroundings here) {
+    static void logChanges(MemberTable before, MemberTable now, ClusterMembers.Callbacks here) {
         for (String module : now.changedSince(before)) {
-            here.changed(CommandLogLine.moduleStateChanged(module, now.confinfo().node()));
+            here.logEvent(CommandLogLine.moduleStateChanged(module, now.confinfo().node()));
         }
     }
 
@@ -255,7 +255,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
         if (living != alive) {
             alive = living;
             others = exchange.others();
-            here.seen();
+            here.onViewChanged();
         }
     }
 

@@ -20,8 +20,8 @@ public final class ClusterMembers implements AutoCloseable {
     private static final String DIFFERS = "?";
     private static final String WARNING = "~";
 
-    private final Numbers numbers;
-    private final Surroundings here;
+    private final IncarnationSource numbers;
+    private final Callbacks here;
     private @Nullable ClusterLink link;
     private @Nullable MemberTable own;
     private Map<String, String> conditions = Map.of();
@@ -31,32 +31,32 @@ public final class ClusterMembers implements AutoCloseable {
 
     /** Gives this node a new number each time it joins a cluster. */
     @FunctionalInterface
-    public interface Numbers {
+    public interface IncarnationSource {
         /** A number greater than all before on this node. On return it is on the disk. */
         long next() throws IOException;
     }
 
     /** What this class needs from the rest of the node. The methods must not wait. */
-    public interface Surroundings {
+    public interface Callbacks {
         /** A module changed on some node: this line is for the log. */
-        void changed(CommandLogLine line);
+        void logEvent(CommandLogLine line);
 
-        /** The answer of {@link #sight} has changed for some module. */
-        void seen();
+        /** The answer of {@link #viewFor} has changed for some module. */
+        void onViewChanged();
 
         /**
          * The names of the modules that run here and cannot be in this cluster yet.
          *
-         * @param cluster its id, as in {@link #sight}
+         * @param cluster its id, as in {@link #viewFor}
          */
-        Set<String> behind(String cluster);
+        Set<String> modulesBehind(String cluster);
 
         /** The directory of the installed modules, to be named in advice. */
-        String modules();
+        String modulesDirectory();
     }
 
     /** Sends nothing before a cluster is applied. */
-    public ClusterMembers(Numbers numbers, Surroundings here) {
+    public ClusterMembers(IncarnationSource numbers, Callbacks here) {
         this.numbers = numbers;
         this.here = here;
     }
@@ -70,8 +70,8 @@ public final class ClusterMembers implements AutoCloseable {
         close();
         own = null;
         link = fresh;
-        here.changed(CommandLogLine.clusterStateUpdated());
-        here.seen();
+        here.logEvent(CommandLogLine.clusterStateUpdated());
+        here.onViewChanged();
         if (fresh != null) {
             fresh.start();
         }
@@ -89,20 +89,20 @@ public final class ClusterMembers implements AutoCloseable {
     /** Publishes which running modules cannot move to this cluster yet. */
     public synchronized void republish() {
         if (own != null && link != null) {
-            MemberTable now = own.behind(here.behind(link.id()));
+            MemberTable now = own.behind(here.modulesBehind(link.id()));
             link.publish(now.conditions(conditions).problems(problems).maintenance(maintenance));
         }
     }
 
     /** Publishes the condition of this node's modules as text, and its problems. */
-    public synchronized void tellConditions(Map<String, String> now, List<Problem> open) {
+    public synchronized void publishConditions(Map<String, String> now, List<Problem> open) {
         problems = open;
         conditions = now;
         republish();
     }
 
     /** Publishes the maintenance state of this node's modules. */
-    public synchronized void tellMaintenance(Map<String, String> announced) {
+    public synchronized void publishMaintenance(Map<String, String> announced) {
         if (!announced.equals(maintenance)) {
             maintenance = announced;
             republish();
@@ -122,18 +122,18 @@ public final class ClusterMembers implements AutoCloseable {
      * understand the one here: {@code ?}, its name, a blank, and the reason. At last, with {@code
      * ~} before the name, what else differs and should not.
      */
-    public synchronized List<String> sight(String module) {
+    public synchronized List<String> viewFor(String module) {
         if (link == null) {
             return List.of("down");
         }
         var words = new ArrayList<>(List.of(seesOthers() ? "up" : "down", link.id()));
         words.addAll(link.members(module));
         if (own != null) {
-            Differences.apart(module, own, link.others(), here.modules())
+            Differences.apart(module, own, link.others(), here.modulesDirectory())
                     .forEach((node, why) -> words.add(DIFFERS + node + " " + why));
             var all = new ArrayList<>(List.of(own));
             all.addAll(link.others());
-            Differences.of(module, all, here.modules()).stream()
+            Differences.of(module, all, here.modulesDirectory()).stream()
                     .filter(each -> each.kind() == Difference.Kind.SETTING)
                     .forEach(each -> words.add(WARNING + each.text()));
         }
@@ -146,13 +146,13 @@ public final class ClusterMembers implements AutoCloseable {
     }
 
     /** The nodes that are not among {@link #others}, each with the reason as far as it is known. */
-    public synchronized Map<String, String> silent() {
-        return link == null ? Map.of() : link.silent();
+    public synchronized Map<String, String> unreachable() {
+        return link == null ? Map.of() : link.unreachable();
     }
 
     /** Whether nothing at all is heard of this node, so that it must be off or cut off. */
-    public synchronized boolean isOff(String node) {
-        return link != null && link.isOff(node);
+    public synchronized boolean isDown(String node) {
+        return link != null && link.isDown(node);
     }
 
     /**

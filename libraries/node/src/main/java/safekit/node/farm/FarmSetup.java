@@ -49,7 +49,7 @@ public record FarmSetup(
      *
      * @param cluster id of the cluster, {@link Header#clusterOf} its signature
      */
-    public record Speaker(
+    public record LocalMember(
             String module, int moduleId, String node, long cluster, long incarnation) {}
 
     /**
@@ -58,7 +58,7 @@ public record FarmSetup(
      * @throws IOException with the reason when this node has no part in the farm
      */
     public static FarmSetup of(
-            Speaker speaker,
+            LocalMember local,
             Farm farm,
             @Nullable VirtualIp vip,
             Map<String, InetAddress> resolved,
@@ -68,17 +68,16 @@ public record FarmSetup(
         List<Lan> lans = lans(farm, cluster);
         var nodes = new ArrayList<>(cluster.nodes());
         nodes.removeIf(name -> lans.stream().allMatch(lan -> lan.node(name) == null));
-        int self = nodes.indexOf(speaker.node());
+        int self = nodes.indexOf(local.node());
         if (self < 0) {
             throw new IOException(
-                    "the farm is for the nodes %s, this node is %s"
-                            .formatted(nodes, speaker.node()));
+                    "the farm is for the nodes %s, this node is %s".formatted(nodes, local.node()));
         }
         var identity =
                 new Identity(
-                        speaker.cluster(),
-                        speaker.moduleId(),
-                        Header.nameOf(speaker.module()),
+                        local.cluster(),
+                        local.moduleId(),
+                        Header.nameOf(local.module()),
                         self,
                         nodes.size());
         var membership =
@@ -90,11 +89,11 @@ public record FarmSetup(
                         farm.slostCount(),
                         true);
         var members = new LanRoutes.Members(nodes, self);
-        int port = farm.port(speaker.moduleId());
+        int port = farm.port(local.moduleId());
         return new FarmSetup(
-                speaker.module(),
+                local.module(),
                 nodes,
-                new MembershipTransport.Setup(identity, key, speaker.incarnation(), membership),
+                new MembershipTransport.Setup(identity, key, local.incarnation(), membership),
                 new AddressBook(missing -> LanRoutes.of(cluster, lans, members, port, missing)),
                 vip,
                 resolved);

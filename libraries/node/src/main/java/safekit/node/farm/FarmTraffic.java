@@ -302,7 +302,7 @@ public final class FarmTraffic {
      * Removes the rules that a dead module process left. Remove its addresses before, because
      * without rules a node answers all clients.
      */
-    public static void removeLeft(String module) throws IOException {
+    public static void removeLeftovers(String module) throws IOException {
         if (Nft.installed()) {
             FarmTables.remove(module);
         }

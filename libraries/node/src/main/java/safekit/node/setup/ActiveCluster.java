@@ -103,7 +103,7 @@ public record ActiveCluster(ClusterConfig config, long id, @Nullable ClusterKey 
             }
         }
         return FarmSetup.of(
-                new FarmSetup.Speaker(home.name(), moduleId, own, applied.id(), incarnation),
+                new FarmSetup.LocalMember(home.name(), moduleId, own, applied.id(), incarnation),
                 farm,
                 vip,
                 vip == null ? Map.of() : ResolvedAddresses.resolve(home, vip),

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Substate;
 import safekit.linux.concurrent.Deadline;
-import safekit.node.web.ModuleSight.Shown;
+import safekit.node.web.ModuleStateProvider.PublicState;
 
 /**
  * Answers {@code /var/modules/AM/ready.txt}: 200 where the module serves its clients, 404
@@ -21,12 +21,12 @@ final class HealthProbe implements Page {
     /** How long a module's state is cached, however many clients ask. */
     private static final Duration MAX_AGE = Duration.ofMillis(100);
 
-    private final ModuleSight sight;
+    private final ModuleStateProvider sight;
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
 
-    private record Seen(Deadline expiry, Shown shown) {}
+    private record Seen(Deadline expiry, PublicState shown) {}
 
-    HealthProbe(ModuleSight sight) {
+    HealthProbe(ModuleStateProvider sight) {
         this.sight = sight;
     }
 
@@ -34,7 +34,7 @@ final class HealthProbe implements Page {
     public Answer answer(String path, String query) throws IOException {
         boolean known = path.startsWith(ROOT) && path.endsWith(FILE);
         int end = path.length() - FILE.length();
-        Shown shown =
+        PublicState shown =
                 known && end > ROOT.length() ? stateOf(path.substring(ROOT.length(), end)) : null;
         return shown != null && isReady(shown)
                 ? Answer.plain(OK, "OK")
@@ -43,16 +43,16 @@ final class HealthProbe implements Page {
     }
 
     boolean ready(String module) throws IOException {
-        Shown shown = stateOf(module);
+        PublicState shown = stateOf(module);
         return shown != null && isReady(shown);
     }
 
-    private @Nullable Shown stateOf(String module) throws IOException {
+    private @Nullable PublicState stateOf(String module) throws IOException {
         Seen last = seen.get(module);
         if (last != null && !last.expiry.hasPassed()) {
             return last.shown;
         }
-        Shown shown = sight.shown(module);
+        PublicState shown = sight.publicState(module);
         if (shown == null) { // Names that a client invents are not kept.
             seen.remove(module);
         } else {
@@ -61,7 +61,7 @@ final class HealthProbe implements Page {
         return shown;
     }
 
-    private static boolean isReady(Shown shown) {
+    private static boolean isReady(PublicState shown) {
         return shown.state().state().serves()
                 && shown.state().substate() == Substate.Ready
                 && !shown.failing();

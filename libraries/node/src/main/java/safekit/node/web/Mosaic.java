@@ -10,7 +10,7 @@ import safekit.node.local.Answer;
  * {@code /safekit/mosaic-tile} through the virtual IP address, and shows the name and colour of the
  * node that answered. Thread-safe.
  */
-record Mosaic(Path file, ModuleSight sight, HealthProbe probe) implements Page {
+record Mosaic(Path file, ModuleStateProvider sight, HealthProbe probe) implements Page {
     static final String ROOT = "/safekit/";
     private static final String MODULE = "module=";
 
@@ -50,6 +50,8 @@ record Mosaic(Path file, ModuleSight sight, HealthProbe probe) implements Page {
                 <div>%1$s%3$s</div></body>
                 """
                 .formatted(
-                        sight.node(), GREEN + Math.round(sight.place() * HUE_STEP) % HUES, state);
+                        sight.node(),
+                        GREEN + Math.round(sight.nodeIndex() * HUE_STEP) % HUES,
+                        state);
     }
 }

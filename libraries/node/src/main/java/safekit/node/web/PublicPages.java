@@ -42,7 +42,8 @@ public final class PublicPages implements AutoCloseable {
     private @Nullable HttpServer server;
     private boolean failureLogged;
 
-    private PublicPages(int port, Path htdocs, ModuleSight sight, Supplier<WebRoute> route) {
+    private PublicPages(
+            int port, Path htdocs, ModuleStateProvider sight, Supplier<WebRoute> route) {
         this.port = port;
         probe = new HealthProbe(sight);
         mosaic = new Mosaic(htdocs.resolve("mosaic.html"), sight, probe);
@@ -58,7 +59,7 @@ public final class PublicPages implements AutoCloseable {
      * @param route asked for each request that is not for a public page; must not block
      */
     public static PublicPages open(
-            int port, Path htdocs, ModuleSight sight, Supplier<WebRoute> route) {
+            int port, Path htdocs, ModuleStateProvider sight, Supplier<WebRoute> route) {
         var pages = new PublicPages(port, htdocs, sight, route);
         pages.listen();
         return pages;

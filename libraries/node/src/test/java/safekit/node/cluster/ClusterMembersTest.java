@@ -55,17 +55,17 @@ class ClusterMembersTest {
         TestMember one = node(1);
         TestMember two = node(2);
         together(one, two);
-        await("it can be everywhere", () -> one.members.sight("web").contains("node2"));
+        await("it can be everywhere", () -> one.members.viewFor("web").contains("node2"));
         two.behind = Set.of("web");
         int before = one.seen.get();
         two.members.republish();
-        await("it cannot", () -> one.members.sight("web").contains("!node2"));
+        await("it cannot", () -> one.members.viewFor("web").contains("!node2"));
         assertThat(one.seen.get()).isGreaterThan(before);
-        assertThat(one.members.sight("other")).contains("node2");
-        assertThat(two.members.sight("web")).contains("node1", "node2");
+        assertThat(one.members.viewFor("other")).contains("node2");
+        assertThat(two.members.viewFor("web")).contains("node1", "node2");
         two.behind = Set.of();
         two.members.republish();
-        await("it can again", () -> one.members.sight("web").contains("node2"));
+        await("it can again", () -> one.members.viewFor("web").contains("node2"));
     }
 
     @Test
@@ -90,7 +90,7 @@ class ClusterMembersTest {
         await("node1", () -> one.knows(two.table(2), three.table(3)));
         await("node2", () -> two.knows(one.table(1), three.table(3)));
         await("node3", () -> three.knows(one.table(1), two.table(2)));
-        await("all are reachable", () -> one.members.silent().isEmpty());
+        await("all are reachable", () -> one.members.unreachable().isEmpty());
         two.members.publish(two.table(7));
         await("the change", () -> one.knows(two.table(7), three.table(3)));
         assertThat(one.events).contains("module state change on node node2");
@@ -102,7 +102,7 @@ class ClusterMembersTest {
                 "the leader's word",
                 () -> one.events.stream().filter(UPDATE::equals).count() > updates);
         Map<String, String> why = Map.of("node3", "nothing is heard of it");
-        await("the reason", () -> one.members.silent().equals(why));
+        await("the reason", () -> one.members.unreachable().equals(why));
     }
 
     @Test
@@ -114,7 +114,7 @@ class ClusterMembersTest {
         router.cut(1, 2);
         two.members.publish(two.table(8));
         await("the change", () -> one.knows(two.table(8), three.table(3)));
-        await("all are reachable", () -> one.members.silent().isEmpty());
+        await("all are reachable", () -> one.members.unreachable().isEmpty());
     }
 
     @Test
@@ -166,17 +166,17 @@ class ClusterMembersTest {
         TestMember two = node(2);
         TestMember three = node(3, router.xml(""), ClusterFiles.newKey());
         together(one, two);
-        await("node1 says why", () -> one.members.silent().equals(Map.of("node3", FOREIGN)));
+        await("node1 says why", () -> one.members.unreachable().equals(Map.of("node3", FOREIGN)));
         Map<String, String> both = Map.of("node1", FOREIGN, "node2", FOREIGN);
-        await("with another key", () -> three.members.silent().equals(both));
+        await("with another key", () -> three.members.unreachable().equals(both));
         three.in(router.xml(" "), key, 3);
-        await("with another file", () -> three.members.silent().equals(both));
+        await("with another file", () -> three.members.unreachable().equals(both));
         three.in(router.xml(""), null, 3);
-        await("without a key", () -> three.members.silent().equals(both));
+        await("without a key", () -> three.members.unreachable().equals(both));
         assertThat(one.members.refused()).isPositive();
         three.in(router.xml(""), key, 3);
         await("all", () -> three.knows(one.table(1), two.table(2)));
-        await("all are reachable", () -> three.members.silent().isEmpty());
+        await("all are reachable", () -> three.members.unreachable().isEmpty());
     }
 
     @Test
@@ -189,7 +189,7 @@ class ClusterMembersTest {
             String words = "its heartbeats are rejected as replays";
             await(
                     "the reason",
-                    () -> one.members.silent().getOrDefault("node2", "").startsWith(words));
+                    () -> one.members.unreachable().getOrDefault("node2", "").startsWith(words));
             assertThat(old.members.seesOthers()).isFalse();
         }
     }

@@ -47,7 +47,7 @@ class ClusterOnHostsTest {
             for (int node = 1; node <= 64; node++) {
                 all.add(new TestMember(node).in(xml.toString(), key, node));
             }
-            await("all", () -> all.stream().allMatch(one -> one.members.silent().isEmpty()));
+            await("all", () -> all.stream().allMatch(one -> one.members.unreachable().isEmpty()));
         } finally {
             all.forEach(TestMember::close);
         }

@@ -31,29 +31,29 @@ final class TestMember implements AutoCloseable {
         this(node, () -> INCARNATIONS.incrementAndGet() << 16);
     }
 
-    TestMember(int node, ClusterMembers.Numbers numbers) {
+    TestMember(int node, ClusterMembers.IncarnationSource numbers) {
         name = "node" + node;
         members = new ClusterMembers(numbers, new Here());
     }
 
-    private final class Here implements ClusterMembers.Surroundings {
+    private final class Here implements ClusterMembers.Callbacks {
         @Override
-        public void changed(CommandLogLine line) {
+        public void logEvent(CommandLogLine line) {
             events.add(line.text());
         }
 
         @Override
-        public void seen() {
+        public void onViewChanged() {
             seen.incrementAndGet();
         }
 
         @Override
-        public String modules() {
+        public String modulesDirectory() {
             return "/opt/safekit/modules";
         }
 
         @Override
-        public Set<String> behind(String cluster) {
+        public Set<String> modulesBehind(String cluster) {
             return behind;
         }
     }

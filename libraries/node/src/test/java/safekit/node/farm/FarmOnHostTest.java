@@ -147,7 +147,7 @@ class FarmOnHostTest {
         farm.hosts.in(
                 "s1",
                 () -> {
-                    FarmTraffic.removeLeft("web");
+                    FarmTraffic.removeLeftovers("web");
                     return true;
                 });
         assertThat(farm.hosts.run("s1", "nft list tables").lines())

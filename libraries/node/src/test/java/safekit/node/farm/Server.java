@@ -186,7 +186,7 @@ final class Server implements FarmTraffic.Listener {
             resolved.put(each.address().host(), InetAddress.getByName(each.address().host()));
         }
         return FarmSetup.of(
-                new FarmSetup.Speaker("web", 1, name, clusterId, ++incarnations),
+                new FarmSetup.LocalMember("web", 1, name, clusterId, ++incarnations),
                 requireNonNull(module.farm()),
                 vip,
                 resolved,

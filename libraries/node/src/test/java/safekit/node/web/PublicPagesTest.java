@@ -33,21 +33,21 @@ class PublicPagesTest {
     @TempDir private Path htdocs;
     private PublicPages pages;
 
-    private static final class Sight implements ModuleSight {
+    private static final class Sight implements ModuleStateProvider {
         @Override
         public String node() {
             return "node2";
         }
 
         @Override
-        public int place() {
+        public int nodeIndex() {
             return 1;
         }
 
         @Override
-        public @Nullable Shown shown(String module) {
+        public @Nullable PublicState publicState(String module) {
             DisplayState state = MODULES.get(module);
-            return state == null ? null : new Shown(state, 1234, false);
+            return state == null ? null : new PublicState(state, 1234, false);
         }
     }
 

@@ -44,20 +44,20 @@ class WebEntranceTest {
     private final List<HttpExchange> streams = new CopyOnWriteArrayList<>();
     private final CompletableFuture<IOException> floodEnded = new CompletableFuture<>();
 
-    private static final class Primary implements ModuleSight {
+    private static final class Primary implements ModuleStateProvider {
         @Override
         public String node() {
             return "node1";
         }
 
         @Override
-        public int place() {
+        public int nodeIndex() {
             return 0;
         }
 
         @Override
-        public Shown shown(String module) {
-            return new Shown(new DisplayState(ModuleState.PRIM, Substate.Ready), 1, false);
+        public PublicState publicState(String module) {
+            return new PublicState(new DisplayState(ModuleState.PRIM, Substate.Ready), 1, false);
         }
     }
 

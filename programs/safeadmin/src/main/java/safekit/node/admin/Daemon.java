@@ -91,11 +91,11 @@ import safekit.node.order.ModuleCommandCodec;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.setup.ModuleKey;
 import safekit.node.store.Incarnations;
-import safekit.node.web.ModuleSight;
+import safekit.node.web.ModuleStateProvider;
 import safekit.node.web.WebRoute;
 
 /** Connects all parts of safeadmin, for one installation. */
-final class Daemon implements ModuleSight, AutoCloseable {
+final class Daemon implements ModuleStateProvider, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Daemon.class.getName());
 
     private final Home home;
@@ -151,23 +151,25 @@ final class Daemon implements ModuleSight, AutoCloseable {
     public record Parts(
             Launcher launcher, HeartbeatProxies proxies, Cleaner cleaner, Records records) {}
 
-    /** What the members of the cluster need from the rest of this node. */
-    private record Here(
-            Records records, MembershipPublisher publisher, Runnable heard, String modules)
-            implements ClusterMembers.Surroundings {
+    private record MembershipCallbacks(
+            Records records,
+            MembershipPublisher publisher,
+            Runnable onMembersChanged,
+            String modulesDirectory)
+            implements ClusterMembers.Callbacks {
         @Override
-        public void changed(CommandLogLine line) {
+        public void logEvent(CommandLogLine line) {
             records.clusterEvent(line);
         }
 
         @Override
-        public void seen() {
+        public void onViewChanged() {
             publisher.changed();
-            heard.run();
+            onMembersChanged.run();
         }
 
         @Override
-        public Set<String> behind(String cluster) {
+        public Set<String> modulesBehind(String cluster) {
             return publisher.behind(cluster);
         }
     }
@@ -182,12 +184,14 @@ final class Daemon implements ModuleSight, AutoCloseable {
                 new Supervisor(modules, parts.launcher(), proxies, parts.cleaner(), this::node);
         MembershipPublisher publisher = supervisor.settings().publisher();
         Path numbers = home.var().resolve("safeadmin.incarnation");
-        var here = new Here(records, publisher, this::heardOfNodes, modulesDirectory().toString());
-        members = new ClusterMembers(() -> Incarnations.next(numbers), here);
+        var callbacks =
+                new MembershipCallbacks(
+                        records, publisher, this::membersChanged, modulesDirectory().toString());
+        members = new ClusterMembers(() -> Incarnations.next(numbers), callbacks);
         moduleEvents = new ModuleEvents(home, events, publisher::askNow);
         publisher.setListener(moduleEvents);
         PeerNodes.Connector connector = (to, node) -> new NodeConnector(home, to).connect(node);
-        peerEvents = new PeerNodes(events, connector, members::others, members::silent);
+        peerEvents = new PeerNodes(events, connector, members::others, members::unreachable);
         cluster = new ClusterCommands(new ClusterFiles(home.cluster()), this::clusterChanged);
         pairs = new MirrorPairs(modules, cluster, members, this::pairsChanged);
         maintenance = new MaintenanceKeeper(modules, supervisor, members, problems);
@@ -198,9 +202,9 @@ final class Daemon implements ModuleSight, AutoCloseable {
         var endings = new Endings(records);
         conditions =
                 new ModuleConditions(
-                        modules, publisher, members::tellConditions, endings, problems);
-        problems.setListener(conditions::tell);
-        publisher.setListeners(members::sight, conditions::moduleChanged);
+                        modules, publisher, members::publishConditions, endings, problems);
+        problems.setListener(conditions::publish);
+        publisher.setListeners(members::viewFor, conditions::moduleChanged);
         states = new ModuleStates(supervisor);
         bootMark = new BootMark(home.var().resolve("safeadmin.boot"));
         bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart);
@@ -324,14 +328,14 @@ final class Daemon implements ModuleSight, AutoCloseable {
     }
 
     @Override
-    public int place() {
+    public int nodeIndex() {
         Cluster applied = cluster.current();
         return applied == null ? 0 : applied.ownIndex();
     }
 
     @Override
-    public @Nullable Shown shown(String module) throws IOException {
-        return modules.configured().contains(module) ? states.shown(module) : null;
+    public @Nullable PublicState publicState(String module) throws IOException {
+        return modules.configured().contains(module) ? states.publicState(module) : null;
     }
 
     WebRoute webRoute() {
@@ -391,8 +395,8 @@ final class Daemon implements ModuleSight, AutoCloseable {
         }
     }
 
-    private void heardOfNodes() {
-        pairs.heard();
+    private void membersChanged() {
+        pairs.membersChanged();
         missed.heard();
         peerEvents.membersChanged();
         web.entries().membersChanged();
@@ -441,7 +445,7 @@ final class Daemon implements ModuleSight, AutoCloseable {
             if (cluster.current() != null) {
                 pairs.update();
                 members.publish(own());
-                conditions.tellAnew();
+                conditions.reloadAndPublish();
                 maintenance.wake();
             }
         } catch (IOException | CommandFailed e) {
@@ -472,7 +476,7 @@ final class Daemon implements ModuleSight, AutoCloseable {
         return new MemberTable(confinfo, table)
                 .installed(modules.installed())
                 .peers(pairs.peers())
-                .editions(receiver.versions().numbers());
+                .configVersions(receiver.versions().numbers());
     }
 
     @Override

@@ -16,8 +16,8 @@ import safekit.core.diagnostics.problem.Problem;
  *     node of an older version sends none
  * @param conditions the state of each module, as text of {@link
  *     safekit.core.diagnostics.status.Condition}
- * @param editions for each module the number of the last configuration that several nodes got at
- *     once, as in {@link safekit.core.config.delivery.Held}
+ * @param configVersions for each module the number of the last configuration that several nodes got
+ *     at once, as in {@link safekit.core.config.delivery.Held}
  * @param problems what the node has found to be wrong, for {@code safekit status}
  * @param maintenance for each module that has any, the text of a {@link
  *     safekit.core.ha.maintenance.Announcement}
@@ -29,7 +29,7 @@ public record MemberTable(
         Map<String, Integer> peers,
         Map<String, Integer> installed,
         Map<String, String> conditions,
-        Map<String, Long> editions,
+        Map<String, Long> configVersions,
         List<Problem> problems,
         Map<String, String> maintenance) {
     public MemberTable {
@@ -38,7 +38,7 @@ public record MemberTable(
         peers = Map.copyOf(peers);
         installed = Map.copyOf(installed);
         conditions = Map.copyOf(conditions);
-        editions = Map.copyOf(editions);
+        configVersions = Map.copyOf(configVersions);
         problems = List.copyOf(problems);
         maintenance = Map.copyOf(maintenance);
     }
@@ -59,7 +59,7 @@ public record MemberTable(
                 peers,
                 installed,
                 conditions,
-                editions,
+                configVersions,
                 problems,
                 maintenance);
     }
@@ -73,7 +73,7 @@ public record MemberTable(
                 known,
                 installed,
                 conditions,
-                editions,
+                configVersions,
                 problems,
                 maintenance);
     }
@@ -81,17 +81,33 @@ public record MemberTable(
     /** The same table with the ids of all installed modules. */
     public MemberTable installed(Map<String, Integer> ids) {
         return new MemberTable(
-                confinfo, modules, behind, peers, ids, conditions, editions, problems, maintenance);
+                confinfo,
+                modules,
+                behind,
+                peers,
+                ids,
+                conditions,
+                configVersions,
+                problems,
+                maintenance);
     }
 
     /** The same table with the state of each module. */
     public MemberTable conditions(Map<String, String> now) {
         return new MemberTable(
-                confinfo, modules, behind, peers, installed, now, editions, problems, maintenance);
+                confinfo,
+                modules,
+                behind,
+                peers,
+                installed,
+                now,
+                configVersions,
+                problems,
+                maintenance);
     }
 
     /** The same table with the numbers of configurations that several nodes got. */
-    public MemberTable editions(Map<String, Long> numbers) {
+    public MemberTable configVersions(Map<String, Long> numbers) {
         return new MemberTable(
                 confinfo,
                 modules,
@@ -113,7 +129,7 @@ public record MemberTable(
                 peers,
                 installed,
                 conditions,
-                editions,
+                configVersions,
                 open,
                 maintenance);
     }
@@ -127,7 +143,7 @@ public record MemberTable(
                 peers,
                 installed,
                 conditions,
-                editions,
+                configVersions,
                 problems,
                 announced);
     }

@@ -164,7 +164,7 @@ public final class TableCodec {
         int maxConditions = Math.min(CONDITIONS, (buffer.remaining() - 8) / (4 + NAME + CONDITION));
         writeSection(out, table.conditions(), maxConditions, text -> out.text(text, CONDITION));
         int maxVersions = Math.min(MODULES, (buffer.remaining() - 6) / (2 + NAME + Long.BYTES));
-        writeSection(out, table.editions(), maxVersions, out::u64);
+        writeSection(out, table.configVersions(), maxVersions, out::u64);
         problems(out, table.problems(), buffer.remaining() - 4);
         maintenance(out, table.maintenance(), buffer.remaining() - 2);
         buffer.flip();

@@ -139,7 +139,7 @@ class TableCodecTest {
                 plain.peers(),
                 Map.of("web", 7, "stock", 10_000),
                 plain.conditions(),
-                plain.editions(),
+                plain.configVersions(),
                 plain.problems(),
                 plain.maintenance());
     }
@@ -220,7 +220,7 @@ class TableCodecTest {
     @Test
     void tables_of_earlier_versions_are_read() throws Refused, IOException {
         assertThat(stored("table-4.hex")).isEqualTo(table(new Random(5), 2));
-        MemberTable table = table(new Random(5), 2).editions(Map.of());
+        MemberTable table = table(new Random(5), 2).configVersions(Map.of());
         assertThat(stored("table-3.hex")).isEqualTo(table);
         assertThat(stored("table-1.hex")).isEqualTo(table.peers(Map.of()).conditions(Map.of()));
     }

@@ -26,7 +26,7 @@ import safekit.core.base.Substate;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.xml.Source;
 import safekit.core.ha.checker.Windows;
-import safekit.node.web.ModuleSight;
+import safekit.node.web.ModuleStateProvider;
 import safekit.node.web.PublicPages;
 import safekit.node.web.WebRoute;
 
@@ -206,11 +206,11 @@ class CheckersTest {
     }
 
     /** The public pages of another node, which has one module. */
-    private static final class OtherNode implements ModuleSight {
-        private final AtomicReference<Shown> shown = new AtomicReference<>();
+    private static final class OtherNode implements ModuleStateProvider {
+        private final AtomicReference<PublicState> shown = new AtomicReference<>();
 
         void shows(Substate substate, long epoch) {
-            shown.set(new Shown(new DisplayState(ModuleState.UP, substate), epoch, false));
+            shown.set(new PublicState(new DisplayState(ModuleState.UP, substate), epoch, false));
         }
 
         @Override
@@ -219,12 +219,12 @@ class CheckersTest {
         }
 
         @Override
-        public int place() {
+        public int nodeIndex() {
             return 0;
         }
 
         @Override
-        public @Nullable Shown shown(String module) {
+        public @Nullable PublicState publicState(String module) {
             return module.equals("other") ? shown.get() : null;
         }
     }

@@ -178,7 +178,7 @@ public final class Configurator {
             if (context.pairs().obstacle(name) == null) {
                 throw RunningModule.refusal(name, "is running and keeps its other node");
             }
-            context.pairs().name(module, peer);
+            context.pairs().setPeer(module, peer);
         }
         RunningModule process = running(name, reporter);
         var switches = new ArrayList<String>();
@@ -201,7 +201,7 @@ public final class Configurator {
         String name = module.name();
         String peer = request.peer();
         if (peer != null) {
-            context.pairs().name(module, peer);
+            context.pairs().setPeer(module, peer);
         }
         new IdAdoption(context).adopt(request, reporter);
         ModuleConfig previous = previous(module);

@@ -156,7 +156,7 @@ public final class ComparisonMonitor {
                 config == null || config.directories().isEmpty()
                         ? null
                         : standby.peerOf(module).orElse(null);
-        if (config == null || peer == null || context.members().silent().containsKey(peer)) {
+        if (config == null || peer == null || context.members().unreachable().containsKey(peer)) {
             return;
         }
         List<String> covered = StandbyFiles.covered(context);

@@ -70,7 +70,7 @@ public final class DeliveryReceiver {
         this.configurator = configurator;
         members = context.members();
         versions = new ConfigVersions(modules);
-        reservations = new Reservations(members::isOff);
+        reservations = new Reservations(members::isDown);
     }
 
     /** Finishes what a crash of safeadmin has interrupted, as far as this node can decide alone. */
@@ -111,7 +111,7 @@ public final class DeliveryReceiver {
     public void afterLocalChange(String module) throws IOException {
         long highest =
                 members.others().stream()
-                        .mapToLong(table -> table.editions().getOrDefault(module, 0L))
+                        .mapToLong(table -> table.configVersions().getOrDefault(module, 0L))
                         .max()
                         .orElse(0);
         versions.decidedHere(module, highest);
@@ -308,7 +308,7 @@ public final class DeliveryReceiver {
 
     /** Whether an interrupted delivery waits for a node that is offline. */
     boolean isOrphan(String module, ConfigVersions.Offer offer) {
-        return members.isOff(offer.sender()) && !"".equals(sender(module));
+        return members.isDown(offer.sender()) && !"".equals(sender(module));
     }
 
     /** A text that changes whenever a delivery of the module begins, advances or ends. */

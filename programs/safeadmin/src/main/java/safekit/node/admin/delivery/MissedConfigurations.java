@@ -149,7 +149,7 @@ public final class MissedConfigurations {
     private void advanceAll() {
         due.set(false);
         var names = new TreeSet<String>();
-        members.others().forEach(table -> names.addAll(table.editions().keySet()));
+        members.others().forEach(table -> names.addAll(table.configVersions().keySet()));
         try {
             names.addAll(versions.offered());
         } catch (IOException e) {
@@ -194,7 +194,7 @@ public final class MissedConfigurations {
             throws IOException, CommandFailed {
         var others = new HashMap<String, Long>();
         for (MemberTable table : members.others()) {
-            long number = table.editions().getOrDefault(module, 0L);
+            long number = table.configVersions().getOrDefault(module, 0L);
             boolean mine = !foreign.getOrDefault(module, Set.of()).contains(number);
             others.put(table.confinfo().node(), mine ? number : 0);
         }

@@ -57,7 +57,7 @@ public record ModuleDelivery(DaemonContext context) {
     /** Skips nodes that are offline. They catch up later ({@link MissedConfigurations}). */
     public ExportedModule deliver(List<String> nodes, String module, Call call)
             throws IOException, CommandFailed {
-        Predicate<String> maySkip = node -> nodes.size() > 1 && context.members().isOff(node);
+        Predicate<String> maySkip = node -> nodes.size() > 1 && context.members().isDown(node);
         return run(nodes, module, call, maySkip, () -> {});
     }
 

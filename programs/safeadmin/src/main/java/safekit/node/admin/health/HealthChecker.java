@@ -79,7 +79,7 @@ public record HealthChecker(DaemonContext context) {
                 nodesOf(context.cluster().required(), context.home().module(module), config);
         var nodes = new ArrayList<NodeFacts>();
         // Status waits briefly for the background check, which therefore skips unreachable nodes.
-        Map<String, String> skipped = full ? Map.of() : context.members().silent();
+        Map<String, String> skipped = full ? Map.of() : context.members().unreachable();
         List<String> asked = names.stream().filter(node -> !skipped.containsKey(node)).toList();
         Map<String, List<Fact>> facts = round(asked, first, FIRST_ROUND);
         List<Fact> offline = List.of(new Fact.NoAnswer(Fact.Cause.OFFLINE, ""));
@@ -171,7 +171,8 @@ public record HealthChecker(DaemonContext context) {
 
     private List<Fact> noAnswer(String node, Fact.Cause cause, String detail) {
         boolean offline =
-                cause != Fact.Cause.OLD_VERSION && context.members().silent().containsKey(node);
+                cause != Fact.Cause.OLD_VERSION
+                        && context.members().unreachable().containsKey(node);
         return List.of(new Fact.NoAnswer(offline ? Fact.Cause.OFFLINE : cause, detail));
     }
 

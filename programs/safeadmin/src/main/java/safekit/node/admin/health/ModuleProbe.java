@@ -17,7 +17,7 @@ import safekit.node.home.ModuleHome;
 public record ModuleProbe(ModuleCalls calls, ModuleConditions conditions, ModuleSettings settings) {
     /** The conditions of all modules, as of their last signs of life. Does not wait. */
     Map<String, Condition> lastKnown() {
-        return conditions.now(settings.publisher().conditions());
+        return conditions.current(settings.publisher().conditions());
     }
 
     /** The condition at this moment; empty when the module's process does not answer. */

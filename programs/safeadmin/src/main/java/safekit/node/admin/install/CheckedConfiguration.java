@@ -145,9 +145,9 @@ public record CheckedConfiguration(@Nullable ModuleConfig config, List<Finding> 
                     String host = each.address().host();
                     addresses.put(host, InetAddress.getByName(host));
                 }
-                var speaker = new FarmSetup.Speaker(module.name(), id, cluster.ownNode(), 0, 0);
+                var local = new FarmSetup.LocalMember(module.name(), id, cluster.ownNode(), 0, 0);
                 FarmTraffic.check(
-                        FarmSetup.of(speaker, farm, vip, addresses, cluster.config(), null));
+                        FarmSetup.of(local, farm, vip, addresses, cluster.config(), null));
             } catch (IOException refused) {
                 findings.error(
                         vip.source().at(),

@@ -236,7 +236,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
         failures.forEach((name, why) -> problems.add(Reports.notApplied(name, why)));
         // Problems first: whoever sees the announcement shall see a status that matches it.
         board.replace("maintenance", problems);
-        members.tellMaintenance(announced);
+        members.publishMaintenance(announced);
         if (!problems.isEmpty() && idle) {
             wake();
         }

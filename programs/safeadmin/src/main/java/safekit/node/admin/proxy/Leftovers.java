@@ -79,7 +79,7 @@ public final class Leftovers {
             attempt(
                     problems,
                     "remove the rules of the farm",
-                    () -> FarmTraffic.removeLeft(home.name()));
+                    () -> FarmTraffic.removeLeftovers(home.name()));
         }
         return problems;
     }

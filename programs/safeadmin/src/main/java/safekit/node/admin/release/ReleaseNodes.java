@@ -84,7 +84,7 @@ public record ReleaseNodes(DaemonContext context, String module, Call call) {
                                             || call.isCancelled()
                                             || (isRemote
                                                     && grace.hasPassed()
-                                                    && context.members().isOff(node)));
+                                                    && context.members().isDown(node)));
                     end.complete(true);
                 });
         try {

@@ -13,7 +13,7 @@ import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.node.local.Reporter;
-import safekit.node.web.ModuleSight;
+import safekit.node.web.ModuleStateProvider;
 
 /** Asks the processes of modules for their states. Thread-safe. */
 public record ModuleStates(Supervisor supervisor) {
@@ -78,16 +78,18 @@ public record ModuleStates(Supervisor supervisor) {
 
     /** STOP NotReady without a process, and WAIT Transient until a new process answers. */
     public DisplayState of(String module) throws IOException {
-        return shown(module).state();
+        return publicState(module).state();
     }
 
     /** The state of a module and the start of its application, for the public pages. */
-    public ModuleSight.Shown shown(String module) throws IOException {
+    public ModuleStateProvider.PublicState publicState(String module) throws IOException {
         SignOfLife pulse = supervisor.runs(module) ? pulse(module) : null;
         if (pulse != null) {
-            return new ModuleSight.Shown(pulse.state(), pulse.startEpoch(), pulse.failing());
+            return new ModuleStateProvider.PublicState(
+                    pulse.state(), pulse.startEpoch(), pulse.failing());
         }
-        return new ModuleSight.Shown(supervisor.runs(module) ? BEGINNING : STOPPED, 0, false);
+        return new ModuleStateProvider.PublicState(
+                supervisor.runs(module) ? BEGINNING : STOPPED, 0, false);
     }
 
     /** Waits for a state; false on a timeout or if the caller has gone. 0 seconds is no limit. */

@@ -22,17 +22,17 @@ import safekit.node.setup.PairFile;
  *
  * @param modules the directory of the installed modules, for messages
  */
-public record KnownNodes(Path modules, ClusterCommands cluster, ClusterMembers members, Own own) {
-    /** Gives the table of this node. */
+public record KnownNodes(
+        Path modules, ClusterCommands cluster, ClusterMembers members, LocalTable own) {
     @FunctionalInterface
-    public interface Own {
-        /** The table; it lists no modules when none is configured. */
+    public interface LocalTable {
+        /** The table of this node, which lists only configured modules. */
         MemberTable table() throws IOException, CommandFailed;
     }
 
     /**
-     * The tables of this node and of all nodes that are heard, in the order of cluster.xml. Fails
-     * without a cluster.
+     * The tables of this node and all reachable ones, in the order of cluster.xml. Fails without a
+     * cluster.
      */
     public List<MemberTable> tables() throws IOException, CommandFailed {
         List<String> order = cluster.required().config().nodes();
@@ -68,14 +68,14 @@ public record KnownNodes(Path modules, ClusterCommands cluster, ClusterMembers m
     }
 
     /**
-     * The ids of modules that are configured on other nodes. When these nodes have different ids
-     * for a module and one of them is the id here, that one is returned.
+     * The ids of modules that are configured on other nodes. If those nodes disagree about an id
+     * and one of them uses the local id, the local id is returned.
      */
-    public Map<String, Integer> configuredElsewhere(Map<String, Integer> here) {
+    public Map<String, Integer> configuredElsewhere(Map<String, Integer> localIds) {
         var ids = new TreeMap<String, Integer>();
         for (MemberTable table : members.others()) {
             for (MemberTable.Module module : table.modules()) {
-                Integer own = here.get(module.name());
+                Integer own = localIds.get(module.name());
                 if (own != null && own == module.id()) {
                     ids.put(module.name(), own);
                 } else {
@@ -96,12 +96,12 @@ public record KnownNodes(Path modules, ClusterCommands cluster, ClusterMembers m
                                         && SharedSettings.hasAddress(each.shared(), host));
     }
 
-    /** The other nodes that are not heard, each with the reason as far as it is known. */
-    public Map<String, String> silent() {
-        return members.silent();
+    /** The unreachable nodes, each with the reason if it is known. */
+    public Map<String, String> unreachable() {
+        return members.unreachable();
     }
 
-    /** What should be the same on all nodes and is not. Fails without a cluster. */
+    /** The settings that should match on all nodes but differ. Fails without a cluster. */
     public List<Difference> differences() throws IOException, CommandFailed {
         return differences(tables());
     }
@@ -111,7 +111,7 @@ public record KnownNodes(Path modules, ClusterCommands cluster, ClusterMembers m
         return Differences.between(tables, modules.toString());
     }
 
-    /** What should be the same for this module on all nodes and is not. */
+    /** Like {@link #differences()}, for one module. */
     public List<Difference> differences(String module) throws IOException, CommandFailed {
         return Differences.of(module, tables(), modules.toString());
     }

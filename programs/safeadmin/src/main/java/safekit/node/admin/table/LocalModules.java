@@ -14,8 +14,8 @@ import safekit.node.admin.supervision.PulseRequests;
 /** Asks the modules of this node for their current conditions. Thread-safe. */
 public record LocalModules(Modules modules, ModuleConditions conditions, ModuleCalls calls) {
 
-    /** The configured modules, each with its condition at this moment. */
-    public List<Member.ConfiguredModule> now() throws IOException {
+    /** The configured modules, each with its current condition. */
+    public List<Member.ConfiguredModule> current() throws IOException {
         return configured(PulseRequests.ask(calls, modules.configured(), _ -> ""));
     }
 
@@ -26,14 +26,14 @@ public record LocalModules(Modules modules, ModuleConditions conditions, ModuleC
                 node, PulseRequests.ask(calls, modules.configured(), conditions::unanswered));
     }
 
-    /** The same according to these reports of the module processes, without asking anyone. */
+    /** Like {@link #asMember(String)}, from reports that the module processes have already sent. */
     public Member asMember(String node, Map<String, String> pulses) {
         return new Member(node, "", configured(pulses), conditions.problems(pulses));
     }
 
     private List<Member.ConfiguredModule> configured(Map<String, String> pulses) {
         var configured = new ArrayList<Member.ConfiguredModule>();
-        for (Map.Entry<String, Condition> each : conditions.now(pulses).entrySet()) {
+        for (Map.Entry<String, Condition> each : conditions.current(pulses).entrySet()) {
             ModuleConfig config = modules.readable(each.getKey());
             if (config != null) {
                 configured.add(

@@ -30,9 +30,8 @@ import safekit.node.home.ModuleHome;
 import safekit.node.setup.PairFile;
 
 /**
- * Finds out which two nodes each mirror module of this node has. It uses the tables that the nodes
- * of the cluster send each other. The result is stored for the processes of the modules.
- * Thread-safe.
+ * Determines the two nodes of each local mirror module from the tables that the nodes exchange, and
+ * stores the result for the module processes. Thread-safe.
  */
 public final class MirrorPairs {
     private static final System.Logger LOG = System.getLogger(MirrorPairs.class.getName());
@@ -40,14 +39,14 @@ public final class MirrorPairs {
     private final Modules modules;
     private final ClusterCommands cluster;
     private final ClusterMembers members;
-    private final Runnable changed;
-    private final AtomicBoolean due = new AtomicBoolean();
+    private final Runnable onPairChanged;
+    private final AtomicBoolean notificationPending = new AtomicBoolean();
 
-    /** The cluster when the pairs were last worked out; null before the first time. */
-    private @Nullable ClusterConfig known;
+    /** The cluster at the last update; null before the first. */
+    private @Nullable ClusterConfig lastCluster;
 
     /** Updates the pairs in the background. A short queue suffices: each run sees all changes. */
-    private final ThreadPoolExecutor later =
+    private final ThreadPoolExecutor executor =
             new ThreadPoolExecutor(
                     0,
                     1,
@@ -58,26 +57,29 @@ public final class MirrorPairs {
                     new ThreadPoolExecutor.DiscardPolicy());
 
     /**
-     * @param changed is run by a thread of its own when a module has other nodes than before
+     * @param onPairChanged called on a background thread when the nodes of a mirror have changed
      */
     public MirrorPairs(
-            Modules modules, ClusterCommands cluster, ClusterMembers members, Runnable changed) {
+            Modules modules,
+            ClusterCommands cluster,
+            ClusterMembers members,
+            Runnable onPairChanged) {
         this.modules = modules;
         this.cluster = cluster;
         this.members = members;
-        this.changed = changed;
+        this.onPairChanged = onPairChanged;
     }
 
     /** Called when the table of another node has changed. Does not block. */
-    public void heard() {
-        later.execute(this::turn);
+    public void membersChanged() {
+        executor.execute(this::updateAndNotify);
     }
 
-    private void turn() {
+    private void updateAndNotify() {
         try {
             update();
-            if (due.getAndSet(false)) {
-                changed.run();
+            if (notificationPending.getAndSet(false)) {
+                onPairChanged.run();
             }
         } catch (IOException e) {
             LOG.log(System.Logger.Level.ERROR, "the nodes of the mirrors: {0}", e);
@@ -85,45 +87,48 @@ public final class MirrorPairs {
     }
 
     public void update() throws IOException {
-        // Not under the lock of this object: whoever changes the cluster may wait for that lock.
+        // Read outside this object's lock, which a thread that changes the cluster may be waiting
+        // for.
         Cluster applied = cluster.current();
         if (applied != null && update(applied)) {
-            due.set(true);
-            later.execute(this::turn);
+            notificationPending.set(true);
+            executor.execute(this::updateAndNotify);
         }
     }
 
     private synchronized boolean update(Cluster applied) throws IOException {
-        boolean news = false;
+        boolean changed = false;
         // The previous safeadmin may have ended before it stored the new names in the pairs.
-        ClusterConfig before =
-                known == null ? new ClusterFiles(modules.home().cluster()).readFormer() : known;
-        if (before != null && !before.equals(applied.config())) {
-            rename(ClusterChange.of(before, applied.config()), applied.ownNode());
+        ClusterConfig previous =
+                lastCluster == null
+                        ? new ClusterFiles(modules.home().cluster()).readFormer()
+                        : lastCluster;
+        if (previous != null && !previous.equals(applied.config())) {
+            rename(ClusterChange.of(previous, applied.config()), applied.ownNode());
         }
-        known = applied.config();
+        lastCluster = applied.config();
         for (String name : modules.configured()) {
             ModuleConfig config = modules.readable(name);
             Heart heart = config == null ? null : config.heart();
-            news |= heart != null && update(modules.home(name), heart, applied);
+            changed |= heart != null && update(modules.home(name), heart, applied);
         }
-        return news;
+        return changed;
     }
 
     /** Updates the stored pairs, because a renamed node remains a member of them. */
     private void rename(ClusterChange change, String own) throws IOException {
         for (String name : modules.configured()) {
-            PairFile kept = PairFile.read(modules.home(name));
-            List<String> nodes = MirrorPair.renamed(kept.nodes(), change, own);
-            if (!nodes.equals(kept.nodes())) {
-                new PairFile(nodes, kept.obstacle()).write(modules.home(name));
+            PairFile stored = PairFile.read(modules.home(name));
+            List<String> nodes = MirrorPair.renamed(stored.nodes(), change, own);
+            if (!nodes.equals(stored.nodes())) {
+                new PairFile(nodes, stored.obstacle()).write(modules.home(name));
             }
         }
     }
 
     private boolean update(ModuleHome module, Heart heart, Cluster applied) throws IOException {
-        PairFile kept = PairFile.read(module);
-        Map<String, List<String>> elsewhere = elsewhere(module.name(), applied);
+        PairFile stored = PairFile.read(module);
+        Map<String, List<String>> remotePairs = remotePairs(module.name(), applied);
         String own = applied.ownNode();
         MirrorPair pair =
                 MirrorPair.of(
@@ -132,39 +137,42 @@ public final class MirrorPairs {
                                 own,
                                 MirrorPair.reached(heart, applied.config()),
                                 MirrorPair.lans(heart, applied.config()),
-                                kept.nodes(),
-                                elsewhere));
-        PairFile now =
+                                stored.nodes(),
+                                remotePairs));
+        PairFile updated =
                 switch (pair) {
-                    case MirrorPair.Unknown(String why) -> new PairFile(kept.nodes(), why);
-                    // A node that left the cluster for a while comes back to its pair.
-                    case MirrorPair.Nodes known ->
-                            kept.nodes().isEmpty() || elsewhere.containsKey(known.other(own))
-                                    ? new PairFile(known.nodes(), "")
-                                    : new PairFile(kept.nodes(), "");
+                    case MirrorPair.Unknown(String reason) -> new PairFile(stored.nodes(), reason);
+                    // Keep the stored pair, so that a node that left the cluster temporarily can
+                    // return to it.
+                    case MirrorPair.Nodes found ->
+                            stored.nodes().isEmpty() || remotePairs.containsKey(found.other(own))
+                                    ? new PairFile(found.nodes(), "")
+                                    : new PairFile(stored.nodes(), "");
                 };
-        if (!now.equals(kept)) {
-            now.write(module);
+        if (!updated.equals(stored)) {
+            updated.write(module);
         }
-        return !now.equals(kept);
+        return !updated.equals(stored);
     }
 
-    /** The other living nodes that have this mirror, each with the pair that it tells. */
-    private Map<String, List<String>> elsewhere(String module, Cluster applied) {
+    /** The other live nodes that have this mirror, each with the pair that it reports. */
+    private Map<String, List<String>> remotePairs(String module, Cluster applied) {
         List<String> nodes = applied.config().nodes();
         var pairs = new TreeMap<String, List<String>>();
         for (MemberTable table : members.others()) {
             String node = table.confinfo().node();
-            boolean mirrors =
+            boolean hasMirror =
                     table.modules().stream()
                             .anyMatch(
                                     each ->
                                             each.name().equals(module)
                                                     && each.mode() == Mode.MIRROR);
             Integer other = table.peers().get(module);
-            if (mirrors) {
-                boolean told = other != null && other < nodes.size();
-                pairs.put(node, told ? List.of(node, nodes.get(requireNonNull(other))) : List.of());
+            if (hasMirror) {
+                boolean hasPeer = other != null && other < nodes.size();
+                pairs.put(
+                        node,
+                        hasPeer ? List.of(node, nodes.get(requireNonNull(other))) : List.of());
             }
         }
         return pairs;
@@ -177,9 +185,9 @@ public final class MirrorPairs {
         if (applied != null) {
             List<String> nodes = applied.config().nodes();
             for (String name : modules.configured()) {
-                PairFile kept = PairFile.read(modules.home(name));
-                if (kept.obstacle().isEmpty() && kept.nodes().contains(applied.ownNode())) {
-                    String other = other(kept, applied.ownNode());
+                PairFile stored = PairFile.read(modules.home(name));
+                if (stored.obstacle().isEmpty() && stored.nodes().contains(applied.ownNode())) {
+                    String other = other(stored, applied.ownNode());
                     if (nodes.contains(other)) {
                         peers.put(name, nodes.indexOf(other));
                     }
@@ -189,20 +197,16 @@ public final class MirrorPairs {
         return peers;
     }
 
-    private static String other(PairFile kept, String own) {
-        return kept.nodes().get(1 - kept.nodes().indexOf(own));
+    private static String other(PairFile stored, String own) {
+        return stored.nodes().get(1 - stored.nodes().indexOf(own));
     }
 
-    /**
-     * Stores the other node of a module that does not run here, as an administrator named it.
-     *
-     * @param peer name of the other node
-     */
-    public void name(ModuleHome module, String peer) throws IOException, CommandFailed {
-        name(module, peer, cluster.required());
+    /** Stores the peer that an administrator has chosen for a module that is not running here. */
+    public void setPeer(ModuleHome module, String peer) throws IOException, CommandFailed {
+        setPeer(module, peer, cluster.required());
     }
 
-    private synchronized void name(ModuleHome module, String peer, Cluster applied)
+    private synchronized void setPeer(ModuleHome module, String peer, Cluster applied)
             throws IOException, CommandFailed {
         String own = applied.ownNode();
         List<String> nodes = applied.config().nodes();
@@ -212,12 +216,12 @@ public final class MirrorPairs {
                     "'%s' is no other node of the cluster, which has %s"
                             .formatted(peer, String.join(", ", nodes)));
         }
-        PairFile kept = PairFile.read(module);
-        String before = kept.nodes().contains(own) ? other(kept, own) : peer;
-        if (!before.equals(peer) && elsewhere(module.name(), applied).containsKey(before)) {
+        PairFile stored = PairFile.read(module);
+        String previous = stored.nodes().contains(own) ? other(stored, own) : peer;
+        if (!previous.equals(peer) && remotePairs(module.name(), applied).containsKey(previous)) {
             throw new CommandFailed(
                             Code.CONFLICT,
-                            "%s is still configured on %s".formatted(module.name(), before))
+                            "%s is still configured on %s".formatted(module.name(), previous))
                     .advise("run %s there first", "safekit deconfig -m " + module.name());
         }
         new PairFile(List.of(own, peer), "").write(module);

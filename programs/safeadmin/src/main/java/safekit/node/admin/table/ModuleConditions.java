@@ -24,9 +24,9 @@ import safekit.node.problem.ProblemFile;
 import safekit.node.store.GenerationFile;
 
 /**
- * Collects the {@link Condition} (state, quality of the data, how it ended) of each configured
- * module of this node, so that {@code safekit status} can show it on all nodes. A running module
- * reports its condition with each pulse. That of a stopped one is read from the disk. Thread-safe.
+ * Collects the {@link Condition} (state, data quality, stop reason) of each configured module of
+ * this node, so that {@code safekit status} can show it on all nodes. A running module reports its
+ * condition with each pulse; that of a stopped module is read from disk. Thread-safe.
  */
 public final class ModuleConditions {
     private static final System.Logger LOG = System.getLogger(ModuleConditions.class.getName());
@@ -37,10 +37,10 @@ public final class ModuleConditions {
     private final Endings endings;
     private final ProblemBoard board;
 
-    /** Cached for stopped modules, until they have run again or were configured. */
+    /** Cached until the module runs again or is reconfigured. */
     private final Map<String, Condition> stopped = new TreeMap<>();
 
-    /** For each module that has stopped by itself, the failures that led to that. */
+    /** The failures that caused each unrequested stop. */
     private final Map<String, List<Problem>> stopCauses = new ConcurrentSkipListMap<>();
 
     public ModuleConditions(
@@ -56,21 +56,21 @@ public final class ModuleConditions {
         this.endings = endings;
     }
 
-    /** Tells the other nodes the present conditions. */
-    public synchronized void tell() {
-        var words = new TreeMap<String, String>();
+    /** Sends the current conditions to the other nodes. */
+    public synchronized void publish() {
+        var encoded = new TreeMap<String, String>();
         Map<String, String> running = membership.conditions();
-        now(running).forEach((module, each) -> words.put(module, each.print()));
-        publisher.accept(words, problems(running));
+        current(running).forEach((module, each) -> encoded.put(module, each.print()));
+        publisher.accept(encoded, problems(running));
     }
 
-    /** Looks for problems again and tells the other nodes, after a module's process has changed. */
+    /** Called after a module process has changed. */
     public void moduleChanged() {
         board.refreshSoon();
-        tell();
+        publish();
     }
 
-    /** What stands in for the answer of a process that has not answered in time. */
+    /** The substitute report for a process that did not answer in time. */
     public String unanswered(String module) {
         return membership.unanswered(module);
     }
@@ -83,7 +83,7 @@ public final class ModuleConditions {
     /**
      * The open problems of safeadmin and of the module processes.
      *
-     * @param running what the processes say, as in {@link MembershipPublisher#conditions}
+     * @param running the reports of the processes, as in {@link MembershipPublisher#conditions}
      */
     public List<Problem> problems(Map<String, String> running) {
         var all = new ArrayList<>(board.all());
@@ -94,18 +94,18 @@ public final class ModuleConditions {
         return all;
     }
 
-    /** Like {@link #tell}, but first reads the stopped modules again, after a configuration. */
-    public synchronized void tellAnew() {
+    /** Rereads the conditions of stopped modules, which a new configuration may have changed. */
+    public synchronized void reloadAndPublish() {
         stopped.clear();
-        tell();
+        publish();
     }
 
     /**
      * The conditions of all configured modules.
      *
-     * @param running what the processes say, as in {@link MembershipPublisher#conditions}
+     * @param running the reports of the processes, as in {@link MembershipPublisher#conditions}
      */
-    public synchronized Map<String, Condition> now(Map<String, String> running) {
+    public synchronized Map<String, Condition> current(Map<String, String> running) {
         var all = new TreeMap<String, Condition>();
         try {
             for (String module : modules.configured()) {
@@ -118,42 +118,42 @@ public final class ModuleConditions {
         return all;
     }
 
-    private Condition of(String module, String words) {
+    private Condition of(String module, String report) {
         if (membership.runs(module)) {
             stopped.remove(module);
-            Condition reported = Condition.parse(words.lines().findFirst().orElse(""));
+            Condition reported = Condition.parse(report.lines().findFirst().orElse(""));
             return reported == null ? StaleState.UNREPORTED : reported;
         }
         String refusal = membership.startRefusal(module);
         if (refusal != null) {
-            return Condition.startRefused(copy(modules.home(module)), refusal);
+            return Condition.startRefused(readDataState(modules.home(module)), refusal);
         }
-        Condition known = stopped.get(module);
-        if (known != null
-                && known.end() == Condition.End.BY_ITSELF
+        Condition cached = stopped.get(module);
+        if (cached != null
+                && cached.end() == Condition.End.BY_ITSELF
                 && !StartMark.of(modules.home(module)).isSet()) {
-            stopped.remove(module); // An administrator has confirmed the end with a stop.
+            stopped.remove(module); // An administrator has acknowledged the failure with a stop.
         }
-        return stopped.computeIfAbsent(module, this::ended);
+        return stopped.computeIfAbsent(module, this::readStoppedCondition);
     }
 
-    private Condition ended(String module) {
-        ModuleHome place = modules.home(module);
+    private Condition readStoppedCondition(String module) {
+        ModuleHome home = modules.home(module);
         stopCauses.remove(module);
-        if (endings.wasShutDown(place)) {
-            return Condition.shutDown(copy(place));
+        if (endings.wasShutDown(home)) {
+            return Condition.shutDown(readDataState(home));
         }
         Ending ending = endings.of(module);
         Condition.End end =
-                !Files.exists(place.log())
+                !Files.exists(home.log())
                         ? Condition.End.NEVER_RAN
-                        : ending.ordered() || !StartMark.of(place).isSet()
+                        : ending.ordered() || !StartMark.of(home).isSet()
                                 ? Condition.End.ORDERED
                                 : Condition.End.BY_ITSELF;
         if (end == Condition.End.BY_ITSELF) {
-            readStopCauses(place);
+            readStopCauses(home);
         }
-        return Condition.stopped(copy(place), end, ending.ordered() ? "" : ending.reason());
+        return Condition.stopped(readDataState(home), end, ending.ordered() ? "" : ending.reason());
     }
 
     private void readStopCauses(ModuleHome module) {
@@ -168,7 +168,7 @@ public final class ModuleConditions {
         }
     }
 
-    private static Condition.Copy copy(ModuleHome module) {
+    private static Condition.Copy readDataState(ModuleHome module) {
         try {
             if (!Files.exists(module.generationSlots())) {
                 return Condition.Copy.NEW;

@@ -146,7 +146,7 @@ record ClusterJoin(DaemonContext context, Call call, @Nullable Cluster now) {
     }
 
     private boolean isRejected(String node) {
-        return Mismatch.REPLAYED.equals(context.members().silent().get(node));
+        return Mismatch.REPLAYED.equals(context.members().unreachable().get(node));
     }
 
     /** The commands that bring the new node its mirrors and all farms, and start them there. */

@@ -37,7 +37,7 @@ public final class Topology implements AutoCloseable {
         ClusterCommands.Content content = context.cluster().pack(call);
         String user = call.caller().user();
         var sessions =
-                new NextSessions(context.client(), now, content, user, context.members()::isOff);
+                new NextSessions(context.client(), now, content, user, context.members()::isDown);
         new ClusterDelivery(call, ClusterDelivery.options(lock, stopModules), unfinished)
                 .run(named, sessions, content);
     }

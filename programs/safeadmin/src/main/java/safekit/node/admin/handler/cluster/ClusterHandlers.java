@@ -44,8 +44,10 @@ public record ClusterHandlers(DaemonContext context, LocalClusterChange change) 
     public void register(Handlers handlers) {
         handlers.addAction(ClusterOperations.CONFIG, this::config);
         handlers.addAction(ClusterOperations.DECONFIG, _ -> deconfig());
-        handlers.addAction(ClusterOperations.GENKEY, call -> context.cluster().key(true, call));
-        handlers.addAction(ClusterOperations.DELKEY, call -> context.cluster().key(false, call));
+        handlers.addAction(
+                ClusterOperations.GENKEY, call -> context.cluster().changeKey(true, call));
+        handlers.addAction(
+                ClusterOperations.DELKEY, call -> context.cluster().changeKey(false, call));
         handlers.add(ClusterOperations.RECEIVE, this::receive);
         handlers.addAction(ClusterOperations.MAY_LEAVE, this::mayLeave);
         new ClusterFileHandlers(context.home(), change).register(handlers);
@@ -138,7 +140,7 @@ public record ClusterHandlers(DaemonContext context, LocalClusterChange change) 
                             each.locked(),
                             Instant.ofEpochSecond(each.date()).toString()));
         }
-        return new ClusterSignatures(rows, context.nodes().silent());
+        return new ClusterSignatures(rows, context.nodes().unreachable());
     }
 
     private ClusterModules modules() throws IOException, CommandFailed {
@@ -158,7 +160,7 @@ public record ClusterHandlers(DaemonContext context, LocalClusterChange change) 
         }
         return new ClusterModules(
                 rows,
-                context.nodes().silent(),
+                context.nodes().unreachable(),
                 context.nodes().differences().stream().map(Difference::text).toList());
     }
 

@@ -115,7 +115,7 @@ public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
 
     private DrainPlan plan() throws IOException {
         var all = new ArrayList<DrainPlan.Module>();
-        for (Member.ConfiguredModule each : context.local().now()) {
+        for (Member.ConfiguredModule each : context.local().current()) {
             Condition here = each.condition();
             if (here != null) {
                 all.add(

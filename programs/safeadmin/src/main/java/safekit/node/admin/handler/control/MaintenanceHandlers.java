@@ -95,7 +95,7 @@ public record MaintenanceHandlers(
                 && Poll.again(deadline, POLL)) {
             behind = behind(module, window);
         }
-        for (String node : context.members().silent().keySet()) {
+        for (String node : context.members().unreachable().keySet()) {
             call.warn("Note: %s is unreachable. It follows as soon as it is back.".formatted(node));
         }
         if (!behind.isEmpty()) {

@@ -250,7 +250,7 @@ public final class StatusHandlers {
      */
     private Verdict report(Cluster applied, Map<String, Member> checked)
             throws IOException, CommandFailed {
-        Map<String, String> unreachable = context.nodes().silent();
+        Map<String, String> unreachable = context.nodes().unreachable();
         var tables = new TreeMap<String, MemberTable>();
         List<MemberTable> known = context.nodes().tables();
         known.forEach(table -> tables.put(table.confinfo().node(), table));

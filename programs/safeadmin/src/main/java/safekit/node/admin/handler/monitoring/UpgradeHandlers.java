@@ -43,7 +43,7 @@ public record UpgradeHandlers(DaemonContext context) {
 
     private NodeReport report() throws IOException {
         var known = new ArrayList<NodeReport.Module>();
-        for (Member.ConfiguredModule each : context.local().now()) {
+        for (Member.ConfiguredModule each : context.local().current()) {
             Condition condition = each.condition();
             if (condition != null) {
                 boolean pending = context.boots().awaits(each.module());

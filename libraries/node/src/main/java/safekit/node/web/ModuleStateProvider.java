@@ -8,12 +8,12 @@ import safekit.core.base.DisplayState;
  * Gives the public pages the name of this node and the states of its modules. Any thread may call
  * it.
  */
-public interface ModuleSight {
+public interface ModuleStateProvider {
     /** The name of this node in the cluster; empty without a cluster. */
     String node();
 
     /** The position of this node in the cluster; 0 without a cluster. */
-    int place();
+    int nodeIndex();
 
     /**
      * What users see of a module.
@@ -21,8 +21,8 @@ public interface ModuleSight {
      * @param startEpoch changes with each start or restart of the application; 0 before the first
      * @param failing whether its checks show that clients get no useful answer
      */
-    record Shown(DisplayState state, long startEpoch, boolean failing) {}
+    record PublicState(DisplayState state, long startEpoch, boolean failing) {}
 
     /** What users see of this module now; null when no module has this name. */
-    @Nullable Shown shown(String module) throws IOException;
+    @Nullable PublicState publicState(String module) throws IOException;
 }
