@@ -9,7 +9,7 @@ import safekit.core.protocol.bytes.Refused;
 /**
  * Follows the changes of one session on the secondary: which are received, applied, and on the
  * disk. It does not know which extents may be on one disk only; the sender knows that
- * (docs/decisions/013-what-a-crash-costs.md). The changes themselves wait in a queue of the caller.
+ * (docs/decisions/013-resync-after-a-crash.md). The changes themselves wait in a queue of the caller.
  * Single-threaded; a change allocates nothing.
  */
 public final class Receiver {
