@@ -19,7 +19,7 @@ import safekit.sim.disk.Layout;
 /**
  * Plays an administrator who works on replicated data and on the way it is synchronized: files
  * changed behind the replication, backups, restores with the right and with a wrong name, and swaps
- * without synchronization (docs/generations.md, section 11).
+ * without synchronization (docs/design/resync-policies.md).
  */
 final class Administrator {
     private final World world;

@@ -8,7 +8,7 @@ import safekit.sim.chance.Draw;
 
 /**
  * Makes the data disk of one host hang, plays the disk probe of its module, and checks the
- * invariants H1 to H3 of docs/generations.md.
+ * invariants H1 to H3 of docs/design/invariants.md.
  */
 final class HangingDisk {
     /** What waits while the disk hangs. */

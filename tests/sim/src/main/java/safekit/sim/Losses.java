@@ -10,8 +10,8 @@ import safekit.sim.chance.Draw;
 
 /**
  * Checks that a protected pair does not only stay safe, but goes on (invariant P2). It plays one
- * row of the table in docs/generations.md, section 13, on a pair that has recovered from a seed's
- * faults.
+ * row of the table in docs/design/arbiter-and-fencing.md, on a pair that has recovered from a
+ * seed's faults.
  */
 final class Losses {
     private final World world;

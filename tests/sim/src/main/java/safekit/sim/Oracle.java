@@ -16,7 +16,7 @@ import safekit.sim.report.Excuse;
 
 /**
  * Knows every write and which host has acknowledged it, and reports when one is missing where it
- * must not be. docs/generations.md, section 8, explains the invariants D1 to D7.
+ * must not be. docs/design/invariants.md explains the invariants D1 to D7.
  */
 final class Oracle {
     /** One write of the application. */
@@ -344,9 +344,9 @@ final class Oracle {
     /**
      * The disk of a host goes back to an older state. What the other host has must survive. What
      * nobody has any more, or only a mixture, is lost with the disk. The same holds for what an
-     * fsync of this disk alone has promised since the snapshot (docs/generations.md, section 12).
-     * What the host acknowledged alone was nowhere else for sure, as at a power cut: if the other
-     * host has received it too, that was chance.
+     * fsync of this disk alone has promised since the snapshot (docs/design/rollbacks.md). What the
+     * host acknowledged alone was nowhere else for sure, as at a power cut: if the other host has
+     * received it too, that was chance.
      */
     void wentBack(Host host, long then) {
         Host peer = world.peer(host);

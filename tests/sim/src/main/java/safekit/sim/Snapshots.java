@@ -7,7 +7,7 @@ import safekit.sim.report.Words;
 
 /**
  * Plays the owner of virtual machines: now and then he takes a snapshot of a running host, and
- * later reverts its disk to it (docs/generations.md, section 12).
+ * later reverts its disk to it (docs/design/rollbacks.md).
  */
 final class Snapshots {
     private final World world;

@@ -18,7 +18,7 @@
  * <ul>
  *   <li>C1: with {@code commit="sync"}, what is answered and not confirmed stays within the window.
  *       C2: the node that takes over holds a prefix of it.
- *   <li>D1 to D7 and P1 to P3: docs/generations.md, section 8.
+ *   <li>D1 to D7 and P1 to P3: docs/design/invariants.md.
  *   <li>M6: scripts, mount and addresses are used in their order, and nothing is left after the
  *       end.
  *   <li>M7: when everything is quiet, both nodes have the same data.

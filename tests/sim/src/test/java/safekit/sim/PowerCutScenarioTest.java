@@ -89,7 +89,7 @@ class PowerCutScenarioTest {
         assertThat(found).isTrue();
     }
 
-    /** Schedule 9 of docs/generations.md, section 9. */
+    /** Schedule 9 of docs/design/invariants.md. */
     private static String dropsAndLosesPower(int timing, List<SafetyRule> removed) {
         var play = new Scenario(timing, removed);
         play.prim().data.write(timing % Layout.PLACES);

@@ -2,7 +2,7 @@ package safekit.sim.report;
 
 /**
  * The only harm that the oracle accepts. Each constant is one consequence of one act, and none
- * outlasts the next resync (docs/generations.md, section 8).
+ * outlasts the next resync (docs/design/invariants.md).
  */
 public enum Excuse {
     FORCE_DISCARDS("primforce starts a node that lacks acknowledged writes"),

@@ -6,7 +6,7 @@ import safekit.core.ha.generation.SyncPolicy.Stage;
 
 /**
  * The changes of a {@link GenerationRecord} when an administrator says how the next resync shall be
- * made: everything, or less because of a backup or a date (docs/generations.md, section 11). Each
+ * made: everything, or less because of a backup or a date (docs/design/resync-policies.md). Each
  * method returns the new generation record; the caller writes it to the disk before it answers the
  * administrator.
  */

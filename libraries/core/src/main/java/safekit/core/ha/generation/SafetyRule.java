@@ -2,8 +2,8 @@ package safekit.core.ha.generation;
 
 /**
  * The rules that protect the data, by name; the last five keep the application from waiting.
- * docs/generations.md explains them. The product always obeys all of them. The simulator removes
- * one at a time to prove that it notices the loss.
+ * docs/design/invariants.md and docs/design/arbiter-and-fencing.md explain them. The product always
+ * obeys all of them. The simulator removes one at a time to prove that it notices the loss.
  */
 public enum SafetyRule {
     /** At the end of a resync the sender offers a new id before the receiver takes it. */

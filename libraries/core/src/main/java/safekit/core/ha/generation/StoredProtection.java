@@ -2,7 +2,7 @@ package safekit.core.ha.generation;
 
 /**
  * What the generation record stores about the module's protection against split brain
- * (docs/generations.md, section 13). Heartbeats carry it, so the peer knows it too.
+ * (docs/design/arbiter-and-fencing.md). Heartbeats carry it, so the peer knows it too.
  *
  * @param id identifies the protection that this node is configured with; 0 if an older release
  *     wrote the generation record

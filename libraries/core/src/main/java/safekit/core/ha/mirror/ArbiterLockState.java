@@ -14,7 +14,7 @@ import safekit.core.ha.protection.Trust;
 
 /**
  * Keeps the arbiter informed whether this node wants its lock, and learns from the answers whether
- * this node's disk was restored from a snapshot (docs/generations.md, section 13).
+ * this node's disk was restored from a snapshot (docs/design/arbiter-and-fencing.md).
  */
 final class ArbiterLockState extends Component {
     private LockClient lock = LockClient.after(0, 0);

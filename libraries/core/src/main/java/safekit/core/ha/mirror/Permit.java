@@ -12,7 +12,7 @@ import safekit.core.ha.protection.Protection;
 
 /**
  * With an arbiter or fencing, silence is only a reason to request a <i>permit</i> to continue
- * alone: the arbiter's lock, or the power-off of the peer (docs/generations.md, section 13).
+ * alone: the arbiter's lock, or the power-off of the peer (docs/design/arbiter-and-fencing.md).
  *
  * <pre>
  * the peer is silent; the primary requests the permit before the secondary does

@@ -8,7 +8,7 @@ import safekit.core.ha.protection.Trust;
 /**
  * Maintains what the two nodes have agreed on about continuing alone. Both facts are in the
  * generation record, so they survive a restart and every heartbeat reports them
- * (docs/generations.md, section 13).
+ * (docs/design/arbiter-and-fencing.md).
  *
  * <p><b>The protection.</b> An arbiter or fencing excludes the peer only if the peer uses the same.
  * After a change, a node gets no permit until the peer has answered a new query with the same

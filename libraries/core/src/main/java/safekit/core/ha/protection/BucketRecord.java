@@ -12,7 +12,7 @@ import safekit.core.ha.generation.SafetyRule;
 
 /**
  * The arbiter's lock as an object in a bucket. A node reads it, applies its own request, and writes
- * the result on the condition that the object has not changed (docs/generations.md, section 13).
+ * the result on the condition that the object has not changed (docs/design/arbiter-and-fencing.md).
  *
  * @param version grows with each write, so that no ETag occurs twice
  */
