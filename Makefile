@@ -85,6 +85,7 @@ lint-scripts:
 	tests/ansible/lint
 	for directory in packaging/mkdocs tests/runner; do (cd $$directory && flake8 . && mypy .) || exit; done
 	tests/shellcheck
+	tests/bench/charts --check
 
 check: formatted lint
 	tests/run quick-unit
