@@ -120,7 +120,7 @@ class LinksTest {
         return FENCED.matcher(Files.readString(page)).replaceAll("");
     }
 
-    private static List<Path> files(String ending) throws IOException {
+    static List<Path> files(String ending) throws IOException {
         var found = new ArrayList<Path>();
         Files.walkFileTree(
                 ROOT,
