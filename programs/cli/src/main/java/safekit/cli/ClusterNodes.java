@@ -98,7 +98,7 @@ record ClusterNodes(Path socket) implements UpgradeRun.Nodes {
             reports.add(
                     errors.isEmpty()
                             ? NodeReport.parse(node, lines)
-                            : NodeReport.silent(
+                            : NodeReport.unreachable(
                                     node,
                                     Refusal.UNKNOWN_OPERATION.isIn(why)
                                             ? "its SafeKit is too old for this command: restart safeadmin there by hand, the secondary first"

@@ -233,7 +233,7 @@ final class UpgradeRun {
                 }
                 last = progress + now;
                 since = clock.nanos();
-            } else if (clock.nanos() - since > progress.patience().toNanos()) {
+            } else if (clock.nanos() - since > progress.timeout().toNanos()) {
                 throw failed(step, "it has not had its effect");
             }
             clock.pass();
@@ -255,7 +255,7 @@ final class UpgradeRun {
         if (reachable().isEmpty()) {
             return "safeadmin on this node does not answer yet";
         }
-        var words = new ArrayList<>(Upgrade.moving(known));
+        var words = new ArrayList<>(Upgrade.transitions(known));
         for (NodeReport each : known) {
             if (!each.silence().isEmpty()) {
                 words.add(each.node() + " does not answer yet");
@@ -286,7 +286,7 @@ final class UpgradeRun {
             known = nodes.ask();
         } catch (IOException | NotRunning away) {
             String why = "safeadmin on this node does not answer: " + away.getMessage();
-            known = known.stream().map(each -> NodeReport.silent(each.node(), why)).toList();
+            known = known.stream().map(each -> NodeReport.unreachable(each.node(), why)).toList();
         }
     }
 

@@ -54,7 +54,7 @@ class UpgradeRunTest {
         private NodeReport report(int node) {
             String name = "node" + (node + 1);
             if (away == node) {
-                return NodeReport.silent(name, "it does not answer");
+                return NodeReport.unreachable(name, "it does not answer");
             }
             ModuleState state =
                     away >= 0
@@ -116,7 +116,7 @@ class UpgradeRunTest {
         return new UpgradeRun(pair, pair, stream, stream, interrupt);
     }
 
-    private String said() {
+    private String printed() {
         return printed.toString(StandardCharsets.UTF_8);
     }
 
@@ -129,7 +129,7 @@ class UpgradeRunTest {
                         "node2 upgrade restart states=db SECOND Ready",
                         "node1 swap module=db",
                         "node1 upgrade restart states=db SECOND Ready");
-        assertThat(said())
+        assertThat(printed())
                 .contains(
                         "safeadmin on this node does not answer yet",
                         "node1 does not answer yet",
@@ -142,7 +142,7 @@ class UpgradeRunTest {
     @Test
     void a_plan_changes_nothing() throws Exception {
         assertThat(command().plan(false)).isZero();
-        assertThat(said())
+        assertThat(printed())
                 .isEqualTo(
                         """
                         node1 runs SafeKit 1, installed is 2
@@ -158,7 +158,7 @@ class UpgradeRunTest {
     @Test
     void a_plan_has_a_json_form() throws Exception {
         assertThat(command().plan(true)).isZero();
-        assertThat(said())
+        assertThat(printed())
                 .hasLineCount(1)
                 .startsWith(
                         "{\"nodes\":[{\"name\":\"node1\",\"running\":\"1\",\"installed\":\"2\"},")
@@ -179,7 +179,7 @@ class UpgradeRunTest {
         pair.comesBack = false;
         assertThat(run(null)).isEqualTo(1);
         assertThat(pair.orders).hasSize(1);
-        assertThat(said())
+        assertThat(printed())
                 .contains(
                         "Error: Stopped at \"node2: restart of safeadmin\"",
                         "journalctl -u safeadmin");
@@ -190,7 +190,7 @@ class UpgradeRunTest {
         pair.answers = false;
         assertThat(run(null)).isZero();
         assertThat(pair.orders).hasSize(3);
-        assertThat(said())
+        assertThat(printed())
                 .contains("no answer: the connection to node2 ended before its answer")
                 .doesNotContain("Stopped at");
     }
@@ -200,7 +200,7 @@ class UpgradeRunTest {
         pair.startsMore = true;
         assertThat(command(true).run(null)).isEqualTo(1);
         assertThat(pair.orders).containsExactly("node2 upgrade restart states=db SECOND Ready");
-        assertThat(said())
+        assertThat(printed())
                 .contains("Error: node1: mail would be interrupted")
                 .endsWith(": safekit upgrade run --interrupt\n");
     }
@@ -214,14 +214,14 @@ class UpgradeRunTest {
     @Test
     void the_answers_of_several_nodes_are_taken_apart() {
         NodeReport one = pair.report(0);
-        var said = new ArrayList<Output>();
-        said.add(Output.of(1, "---------------- Server=node1 ----------------\n"));
-        one.print().forEach(line -> said.add(Output.of(1, line + "\n")));
-        said.add(Output.of(1, "---------------- Server=node2 ----------------\n"));
-        said.add(Output.of(2, "Error: node2 does not answer (10.0.0.2: refused)\n"));
-        said.add(Output.of(1, "---------------- Server=node3 ----------------\n"));
-        said.add(Output.of(2, "Error: upgrade node is not available in this version\n"));
-        assertThat(ClusterNodes.read(said))
+        var outputs = new ArrayList<Output>();
+        outputs.add(Output.of(1, "---------------- Server=node1 ----------------\n"));
+        one.print().forEach(line -> outputs.add(Output.of(1, line + "\n")));
+        outputs.add(Output.of(1, "---------------- Server=node2 ----------------\n"));
+        outputs.add(Output.of(2, "Error: node2 does not answer (10.0.0.2: refused)\n"));
+        outputs.add(Output.of(1, "---------------- Server=node3 ----------------\n"));
+        outputs.add(Output.of(2, "Error: upgrade node is not available in this version\n"));
+        assertThat(ClusterNodes.read(outputs))
                 .satisfiesExactly(
                         each -> assertThat(each).isEqualTo(one),
                         each ->

@@ -12,12 +12,12 @@ import safekit.core.config.cluster.ClusterConfig;
  * @param signature lowercase hex SHA-256 of configuration and key. Only nodes with the same
  *     signature communicate with each other
  * @param key 32 secret bytes
- * @param formerKey the key before, which nodes may still have that missed the change
+ * @param formerKey the previous key, which nodes that missed the change still use
  */
 public record Cluster(
         ClusterConfig config, String ownNode, String signature, Key key, Key formerKey) {
 
-    /** A cluster that has had one key only. */
+    /** A cluster without a previous key. */
     public Cluster(ClusterConfig config, String ownNode, String signature, Key key) {
         this(config, ownNode, signature, key, new Key(null));
     }
@@ -53,11 +53,11 @@ public record Cluster(
     }
 
     /**
-     * This cluster with the names and addresses of another configuration, which its nodes do not
-     * have yet: they still listen on the port that they have.
+     * This cluster with the names and addresses of the next configuration. The port is kept,
+     * because the nodes have not applied that configuration yet.
      */
-    public Cluster movedTo(ClusterConfig next, String itsOwnNode) {
-        var reached =
+    public Cluster movedTo(ClusterConfig next, String nextOwnNode) {
+        var withCurrentPort =
                 new ClusterConfig(
                         config.port(),
                         next.pulse(),
@@ -65,7 +65,7 @@ public record Cluster(
                         next.slostCount(),
                         next.lans(),
                         next.source());
-        return new Cluster(reached, itsOwnNode, signature, key, formerKey);
+        return new Cluster(withCurrentPort, nextOwnNode, signature, key, formerKey);
     }
 
     /** The position of this node in the cluster. */

@@ -28,9 +28,9 @@ public final class ClusterChecks {
     private ClusterChecks() {}
 
     /**
-     * Reads a text that need not be saved, with all findings.
+     * Parses and checks a draft.
      *
-     * @param lookUpNames if false, a text with host names is only checked in itself
+     * @param lookUpNames if false, a draft with host names is not checked against this machine
      */
     public static Parsed<ClusterConfig> read(String file, byte[] content, boolean lookUpNames)
             throws IOException {
@@ -47,13 +47,13 @@ public final class ClusterChecks {
             findings.addAll(unresolved(file, config));
             try {
                 String _ = ownNode(config);
-            } catch (CommandFailed notOne) {
+            } catch (CommandFailed unidentified) {
                 findings.add(
                         new Finding(
                                 Severity.ERROR,
                                 file,
                                 config.source().at(),
-                                notOne.sentence(),
+                                unidentified.sentence(),
                                 "",
                                 "give exactly one node an address of this machine"));
             }
@@ -91,12 +91,12 @@ public final class ClusterChecks {
     private static String addressesOf(ClusterConfig config) {
         return config.lans().stream()
                 .flatMap(lan -> lan.nodes().stream())
-                .map(node -> node.name() + " " + described(node.ownAddress()))
+                .map(node -> node.name() + " " + describe(node.ownAddress()))
                 .distinct()
                 .collect(Collectors.joining(", "));
     }
 
-    private static String described(HostAddress host) {
+    private static String describe(HostAddress host) {
         return host.host() + (HostNames.isUnresolved(host) ? " (cannot be resolved)" : "");
     }
 

@@ -31,33 +31,32 @@ import safekit.node.local.Reporter;
  */
 public final class ClusterCommands {
     private final ClusterFiles files;
-    private final Change changed;
+    private final Change listener;
     private @Nullable Cluster current;
 
-    /** Why this node does not use the cluster that was applied; null when it does. */
-    private volatile @Nullable String missing;
+    /** Why the applied cluster is not in use; null if it is. */
+    private volatile @Nullable String waitReason;
 
-    /** The cluster that waits for this node's network; null when none does. */
     private @Nullable Cluster waiting;
 
     /** Notified when another cluster is applied. */
     @FunctionalInterface
     public interface Change {
-        /** This cluster is in effect from now on; null when there is none any more. */
+        /** Receives the cluster that is now in effect, or null after its removal. */
         void to(@Nullable Cluster applied) throws IOException;
     }
 
     /** Decides whether this node can change to another cluster. */
     @FunctionalInterface
     public interface Admission {
-        /** Reports what the other cluster would change here. Throws when that is not possible. */
+        /** Reports the local effects of the change, or throws if it is not possible. */
         void admit(ClusterConfig next, String ownNode) throws IOException, CommandFailed;
     }
 
     /** Reads nothing before {@link #load}. */
-    public ClusterCommands(ClusterFiles files, Change changed) {
+    public ClusterCommands(ClusterFiles files, Change listener) {
         this.files = files;
-        this.changed = changed;
+        this.listener = listener;
     }
 
     /**
@@ -69,7 +68,7 @@ public final class ClusterCommands {
         if (applied == null) {
             return;
         }
-        ClusterConfig config = checked(files.xml().toString(), applied.xml(), _ -> {});
+        ClusterConfig config = parse(files.xml().toString(), applied.xml(), _ -> {});
         try {
             String ownNode = ClusterChecks.ownNode(config);
             synchronized (this) {
@@ -80,7 +79,7 @@ public final class ClusterCommands {
         } catch (CommandFailed unknown) {
             synchronized (this) {
                 if (isPending(applied)) {
-                    missing = unknown.sentence();
+                    waitReason = unknown.sentence();
                     waiting = new Cluster(config, "", applied.signature(), applied.key());
                 }
             }
@@ -95,7 +94,7 @@ public final class ClusterCommands {
 
     /** The status of a node for which {@link #current} is null. */
     public Verdict statusWithoutCluster() {
-        String reason = missing;
+        String reason = waitReason;
         return reason == null
                 ? StatusEvaluator.withoutCluster(isEdited())
                 : AddressProblems.waitingForAddress(reason);
@@ -107,8 +106,8 @@ public final class ClusterCommands {
     }
 
     /**
-     * The cluster that was applied when this machine has no address of it any more: it gets the
-     * next one from the other nodes. Null when there is none, or when it is in effect.
+     * The applied cluster if this machine has none of its addresses, otherwise null. It lets the
+     * node receive the next configuration from the other nodes.
      */
     public synchronized @Nullable Cluster waiting() {
         return current == null ? waiting : null;
@@ -117,7 +116,7 @@ public final class ClusterCommands {
     /** The applied cluster. The command fails when there is none. */
     public Cluster required() throws CommandFailed {
         Cluster cluster = current();
-        String reason = missing;
+        String reason = waitReason;
         if (cluster == null && reason != null) {
             throw new CommandFailed(
                     Code.CONFLICT,
@@ -131,21 +130,21 @@ public final class ClusterCommands {
     }
 
     /**
-     * {@code cluster config [file] [lock|unlock]}: a zip brings its own key, otherwise a new one is
-     * made. When anything is wrong, nothing changes.
+     * Executes {@code cluster config [file] [lock|unlock]}. A zip contains its key; otherwise a new
+     * key is generated. Nothing changes if a check fails.
      *
-     * @param file null for the cluster.xml in place
+     * @param file null for the installed cluster.xml
      * @param lock {@code lock}, {@code unlock} or empty
-     * @param admission asked before anything changes
+     * @param admission consulted before anything changes
      */
     public synchronized void config(
             @Nullable Path file, String lock, Admission admission, Reporter reporter)
             throws IOException, CommandFailed {
-        Prepared next = prepared(file, lock, admission, reporter);
+        Prepared next = prepare(file, lock, admission, reporter);
         byte[] key = next.key().bytes();
         files.writeXml(next.xml());
         files.writeKey(key);
-        files.writeResolved(resolved(next.config()));
+        files.writeResolved(resolvedXml(next.config()));
         files.writeZip(next.xml(), key);
         long now = Instant.now().getEpochSecond();
         var applied = ClusterFiles.Applied.of(next.xml(), key, now, lock.equals("lock"));
@@ -154,12 +153,12 @@ public final class ClusterCommands {
     }
 
     /**
-     * Fails when {@link #config} would fail with this cluster.zip of another node, or would replace
-     * a cluster.xml that somebody has edited here and not applied. Changes nothing.
+     * A dry run of {@link #config} with another node's cluster.zip. Also fails if that would
+     * overwrite local edits to cluster.xml that were not applied.
      */
     public synchronized void check(Path zip, String lock, Admission admission, Reporter reporter)
             throws IOException, CommandFailed {
-        Prepared next = prepared(zip, lock, admission, reporter);
+        Prepared next = prepare(zip, lock, admission, reporter);
         ClusterFiles.Applied before = files.readApplied();
         if (before != null && isEdited()) {
             String edited = read(null, reporter::warn);
@@ -175,7 +174,7 @@ public final class ClusterCommands {
     /** A cluster that can be applied. */
     private record Prepared(String xml, Cluster.Key key, ClusterConfig config, String ownNode) {}
 
-    private Prepared prepared(
+    private Prepared prepare(
             @Nullable Path file, String lock, Admission admission, Reporter reporter)
             throws IOException, CommandFailed {
         ClusterFiles.Applied before = files.readApplied();
@@ -197,8 +196,8 @@ public final class ClusterCommands {
             key = ClusterFiles.newKey();
         }
         String name = file == null ? files.xml().toString() : file.toString();
-        ClusterConfig config = checked(name, xml, reporter::warn);
-        reachable(name, config, reporter);
+        ClusterConfig config = parse(name, xml, reporter::warn);
+        requireReachable(name, config, reporter);
         String ownNode = ClusterChecks.ownNode(config);
         ClusterChecks.unresolved(name, config).forEach(finding -> reporter.warn(finding.text()));
         admission.admit(config, ownNode);
@@ -212,8 +211,8 @@ public final class ClusterCommands {
      */
     public void confcheck(Path file, Admission admission, Reporter reporter)
             throws IOException, CommandFailed {
-        ClusterConfig config = checked(file.toString(), read(file, reporter::warn), reporter::warn);
-        reachable(file.toString(), config, reporter);
+        ClusterConfig config = parse(file.toString(), read(file, reporter::warn), reporter::warn);
+        requireReachable(file.toString(), config, reporter);
         Set<String> own = OwnNode.candidates(config, OwnNode.localAddresses());
         if (own.size() == 1) {
             admission.admit(config, own.iterator().next());
@@ -221,10 +220,10 @@ public final class ClusterCommands {
     }
 
     /**
-     * What other nodes need to come into the cluster that is edited on this node.
+     * A cluster configuration, packed for other nodes.
      *
-     * @param zip as {@code cluster.zip}
-     * @param inEffect whether it is the cluster that this node has already
+     * @param zip the content of {@code cluster.zip}
+     * @param inEffect whether this node has already applied it
      */
     public record Content(
             Bytes zip, String xml, ClusterConfig config, Cluster.Key key, boolean inEffect) {
@@ -234,17 +233,17 @@ public final class ClusterCommands {
         }
     }
 
-    /** Reads what {@link #pack} had made, and what this node has not applied yet. */
+    /** Reads a result of {@link #pack} that this node has not applied yet. */
     public static Content unpack(Path zip) throws IOException, CommandFailed {
         ClusterFiles.Packed packed = ClusterFiles.readZip(zip);
-        ClusterConfig config = checked(zip.toString(), packed.xml(), _ -> {});
+        ClusterConfig config = parse(zip.toString(), packed.xml(), _ -> {});
         return new Content(
                 Bytes.copyOf(Files.readAllBytes(zip)), packed.xml(), config, packed.key(), false);
     }
 
     /**
-     * Checks the cluster.xml in place and packs it with the key of the cluster, or the one that
-     * {@code genkey} has left. A first cluster gets a new key.
+     * Checks cluster.xml and packs it with the current key, or with the one from {@code genkey}.
+     * The first configuration gets a new key.
      */
     public Content pack(Reporter reporter) throws IOException, CommandFailed {
         return pack(edited(reporter).xml(), reporter);
@@ -261,18 +260,17 @@ public final class ClusterCommands {
         return new Content(
                 Bytes.copyOf(ClusterFiles.zipped(xml, key)),
                 xml,
-                checked(files.xml().toString(), xml, reporter::warn),
+                parse(files.xml().toString(), xml, reporter::warn),
                 new Cluster.Key(key),
                 applied != null && applied.signature().equals(ClusterFiles.signature(xml, key)));
     }
 
-    /** The cluster.xml that administrators edit, and what it says. */
+    /** The cluster.xml that administrators edit, as text and parsed. */
     public record Edited(String xml, ClusterConfig config) {}
 
-    /** Reads the cluster.xml in place. */
     public Edited edited(Reporter reporter) throws IOException, CommandFailed {
         String xml = read(null, reporter::warn);
-        return new Edited(xml, checked(files.xml().toString(), xml, reporter::warn));
+        return new Edited(xml, parse(files.xml().toString(), xml, reporter::warn));
     }
 
     /** Whether there is a cluster.xml. */
@@ -281,9 +279,9 @@ public final class ClusterCommands {
     }
 
     /**
-     * Replaces the cluster.xml in place; null removes it. Nothing is applied.
+     * Replaces cluster.xml without applying it; null removes the file.
      *
-     * @return the text before, whatever its encoding was; null when there was no file
+     * @return the previous text, decoded; null if there was no file
      */
     public @Nullable String edit(@Nullable String xml) throws IOException, CommandFailed {
         String before = isEdited() ? read(null, _ -> {}) : null;
@@ -295,18 +293,18 @@ public final class ClusterCommands {
         return before;
     }
 
-    /** Does {@code cluster deconfig}. The caller has made sure that no module runs. */
+    /** Executes {@code cluster deconfig}. The caller has made sure that no module runs. */
     public synchronized void deconfig() throws IOException {
         files.removeAll();
-        missing = null;
+        waitReason = null;
         waiting = null;
         current = null;
-        changed.to(null);
+        listener.to(null);
     }
 
     /**
-     * Does {@code cluster genkey} and {@code delkey}. The key in effect stays until the cluster is
-     * applied again from the cluster.zip that this writes.
+     * Executes {@code cluster genkey} and {@code delkey}. The key in effect stays until the cluster
+     * is applied again from the cluster.zip that this writes.
      */
     public synchronized void changeKey(boolean generate, Reporter reporter)
             throws IOException, CommandFailed {
@@ -334,7 +332,7 @@ public final class ClusterCommands {
 
     private void apply(ClusterConfig config, String ownNode, ClusterFiles.Applied applied)
             throws IOException {
-        missing = null;
+        waitReason = null;
         current =
                 new Cluster(
                         config,
@@ -342,7 +340,7 @@ public final class ClusterCommands {
                         applied.signature(),
                         applied.key(),
                         new Cluster.Key(files.readFormerKey()));
-        changed.to(current);
+        listener.to(current);
     }
 
     private String read(@Nullable Path file, Consumer<String> warnings)
@@ -360,7 +358,7 @@ public final class ClusterCommands {
         return text.usable();
     }
 
-    private static ClusterConfig checked(String name, String xml, Consumer<String> warnings)
+    private static ClusterConfig parse(String name, String xml, Consumer<String> warnings)
             throws CommandFailed {
         Parsed<ClusterConfig> parsed = ClusterReader.read(name, xml);
         parsed.findings().forEach(finding -> warnings.accept(finding.text()));
@@ -372,7 +370,7 @@ public final class ClusterCommands {
     }
 
     /** Refuses a cluster with an unreachable node, which would consider all others dead. */
-    private static void reachable(String name, ClusterConfig config, Reporter reporter)
+    private static void requireReachable(String name, ClusterConfig config, Reporter reporter)
             throws IOException, CommandFailed {
         List<Finding> findings = Loopback.check(name, config);
         findings.forEach(finding -> reporter.warn(finding.text()));
@@ -383,7 +381,7 @@ public final class ClusterCommands {
         }
     }
 
-    private static String resolved(ClusterConfig config) {
+    private static String resolvedXml(ClusterConfig config) {
         StringBuilder xml = new StringBuilder("<cluster><lans port=\"" + config.port() + "\">\n");
         for (Lan lan : config.lans()) {
             xml.append("  <lan name=\"").append(lan.name()).append("\">\n");

@@ -27,20 +27,19 @@ import safekit.node.socket.HostNames;
 /**
  * The files in SAFEVAR/cluster: {@code cluster.xml}, {@code cluster.key} (64 hex digits, mode
  * 0600), {@code cluster.zip} with both for the other nodes (mode 0600), {@code cluster_ip.xml}, and
- * {@code applied} (mode 0600): the cluster in effect. The first two are what an administrator and
- * {@code genkey} change; they count from the next {@code cluster config} on.
+ * {@code applied} (mode 0600), the cluster in effect. Changes to the first two take effect with the
+ * next {@code cluster config}.
  */
 public record ClusterFiles(Path directory) {
-    /** Length of a key in bytes. */
     static final int KEY_BYTES = 32;
 
-    private static final int LARGEST_XML = 1 << 20;
+    private static final int MAX_XML_BYTES = 1 << 20;
     private static final String NO_KEY = "none";
 
     /**
-     * The cluster that the last {@code cluster config} applied. It is one file, so that it is there
-     * as a whole or not at all. Its lines are signature, date and lock; 64 hex digits of the key or
-     * {@code none}; and cluster.xml as it was.
+     * The result of the last {@code cluster config}, in a single file so that it is replaced
+     * atomically. The first line has the signature, date and lock, the second has the key in hex or
+     * {@code none}, and the rest is cluster.xml.
      *
      * @param date epoch seconds
      */
@@ -49,21 +48,21 @@ public record ClusterFiles(Path directory) {
 
         /** Computes the signature from topology and key. */
         public static Applied of(String xml, byte @Nullable [] key, long date, boolean locked) {
-            var held = new Cluster.Key(key);
-            return new Applied(xml, held, ClusterFiles.signature(xml, key), date, locked);
+            var clusterKey = new Cluster.Key(key);
+            return new Applied(xml, clusterKey, ClusterFiles.signature(xml, key), date, locked);
         }
 
-        private static Applied parse(String text, Path place) throws IOException {
+        private static Applied parse(String text, Path source) throws IOException {
             String[] parts = text.split("\n", 3);
             String[] words = parts[0].split(" ", -1);
             if (parts.length != 3 || words.length != 3) {
                 throw new IOException(
-                        place
+                        source
                                 + " is damaged, expected: signature, date and lock in the first line;"
                                 + " delete it, then run safekit cluster config "
-                                + place.resolveSibling("cluster.zip"));
+                                + source.resolveSibling("cluster.zip"));
             }
-            byte[] key = parts[1].equals(NO_KEY) ? null : parseKey(parts[1], place.toString());
+            byte[] key = parts[1].equals(NO_KEY) ? null : parseKey(parts[1], source.toString());
             return of(parts[2], key, Long.parseLong(words[1]), words[2].equals("1"));
         }
 
@@ -137,12 +136,12 @@ public record ClusterFiles(Path directory) {
                 : null;
     }
 
-    /** The key before the one in effect; null when there was none. */
+    /** The previous key; null if there was none. */
     byte @Nullable [] readFormerKey() throws IOException {
         return readKeyFile(formerKey());
     }
 
-    /** The cluster before the one in effect; null when there was none. */
+    /** The previous configuration; null if there was none. */
     public @Nullable ClusterConfig readFormer() throws IOException {
         if (!Files.exists(formerXml())) {
             return null;
@@ -152,7 +151,7 @@ public record ClusterFiles(Path directory) {
         return former.isUsable() ? former.usable() : null;
     }
 
-    /** Puts this cluster into effect, also after a restart. */
+    /** Stores the cluster durably, and keeps the previous key and configuration. */
     public void writeApplied(Applied applied) throws IOException {
         Applied before = readApplied();
         byte[] former = before == null ? null : before.key().bytes();
@@ -165,7 +164,7 @@ public record ClusterFiles(Path directory) {
         DurableFile.writePrivately(applied(), applied.print().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Removes all files of the cluster, so that none shows what was applied. */
+    /** Removes every trace of the cluster configuration. */
     void removeAll() throws IOException {
         Path resolved = directory.resolve("cluster_ip.xml");
         for (Path file :
@@ -220,7 +219,7 @@ public record ClusterFiles(Path directory) {
         try (ZipInputStream zip =
                 new ZipInputStream(new ByteArrayInputStream(Files.readAllBytes(file)))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                byte[] bytes = zip.readNBytes(LARGEST_XML);
+                byte[] bytes = zip.readNBytes(MAX_XML_BYTES);
                 switch (entry.getName()) {
                     case "cluster.xml" -> xml = text(file + ":cluster.xml", bytes);
                     case "cluster.key" ->
@@ -254,10 +253,10 @@ public record ClusterFiles(Path directory) {
         return (HexFormat.of().formatHex(bytes) + "\n").getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static byte[] parseKey(String text, String place) throws IOException {
+    private static byte[] parseKey(String text, String source) throws IOException {
         String digits = text.trim();
         if (!digits.matches("[0-9a-f]{64}")) {
-            throw new IOException(place + " is damaged, expected 64 hexadecimal digits");
+            throw new IOException(source + " is damaged, expected 64 hexadecimal digits");
         }
         return HexFormat.of().parseHex(digits);
     }

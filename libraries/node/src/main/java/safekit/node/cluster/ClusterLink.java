@@ -32,8 +32,8 @@ import safekit.node.member.LanRoutes;
 import safekit.node.member.MembershipTransport;
 
 /**
- * Connects this node with the others in one applied cluster: it knows who lives, why others are
- * silent, and which modules they have. Any thread may call the methods.
+ * This node's connection to the others under one cluster configuration. Tracks the live nodes,
+ * their module tables, and why the rest are unreachable. Thread-safe.
  */
 final class ClusterLink implements MembershipTransport.Listener, TableExchange.Sender {
     /** Stands for a sender whose address is not in cluster.xml. */
@@ -42,7 +42,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
     private static final String BEHIND = "!";
 
     private final List<String> nodes;
-    private final ClusterMembers.Callbacks here;
+    private final ClusterMembers.Callbacks callbacks;
     private final MembershipTransport.Setup setup;
     private final MembershipTransport transport;
     private final TableExchange exchange;
@@ -52,15 +52,15 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
     private volatile Map<Integer, MemberTable> others = Map.of();
     private volatile long alive;
     private volatile long members;
-    private volatile long begun = System.nanoTime();
+    private volatile long startedAt = System.nanoTime();
 
-    /** What this node can tell about a silent node from its last datagram. */
-    private record Hint(long at, String sentence) {}
+    /** Why a node is unreachable, judging by its last datagram. */
+    private record Hint(long at, String text) {}
 
     /** Sends nothing before {@link #start}. */
-    ClusterLink(Cluster cluster, long incarnation, ClusterMembers.Callbacks here)
+    ClusterLink(Cluster cluster, long incarnation, ClusterMembers.Callbacks callbacks)
             throws IOException {
-        this.here = here;
+        this.callbacks = callbacks;
         ClusterConfig config = cluster.config();
         nodes = config.nodes();
         int self = cluster.ownIndex();
@@ -80,7 +80,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
                                 false));
         exchange = new TableExchange(nodes, self, incarnation, this);
         transport = new MembershipTransport("cluster", setup, Kind.TABLE, this);
-        transport.open(true);
+        transport.setOpen(true);
         var members = new LanRoutes.Members(nodes, self);
         AddressBook.Lookup lookup =
                 missing -> LanRoutes.of(config, config.lans(), members, config.port(), missing);
@@ -88,23 +88,21 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
     }
 
     void start() {
-        begun = System.nanoTime();
+        startedAt = System.nanoTime();
         transport.start();
         search.start();
     }
 
     private void setRoutes(List<LanRoutes> found) {
         routes = found;
-        transport.routes(found);
+        transport.setRoutes(found);
     }
 
-    /** Publishes this table of the local modules from now on. */
     void publish(MemberTable own) {
         transport.post(() -> exchange.publish(own, System.nanoTime()));
     }
 
-    /** Whether another node lives. */
-    boolean seesOthers() {
+    boolean hasLivePeers() {
         return (alive & ~(1L << setup.identity().node())) != 0;
     }
 
@@ -114,15 +112,15 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
     }
 
     /**
-     * The names of the living nodes, as their leader announced them. {@link #BEHIND} stands before
-     * the name of a node on which the module may run and cannot be in this cluster yet.
+     * The names of the nodes in the leader's view. {@link #BEHIND} marks a node on which the module
+     * may be running and cannot use this cluster configuration yet.
      */
     List<String> members(String module) {
-        long now = members;
+        long current = members;
         Map<Integer, MemberTable> tables = others;
         var names = new ArrayList<String>();
         for (int each = 0; each < nodes.size(); each++) {
-            if (((now >>> each) & 1) != 0) {
+            if (((current >>> each) & 1) != 0) {
                 MemberTable table = tables.get(each);
                 boolean behind = table == null || table.behind().contains(module);
                 boolean self = each == setup.identity().node();
@@ -132,39 +130,39 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
         return names;
     }
 
-    /** The tables of the other living nodes. */
+    /** The tables of the other live nodes. */
     List<MemberTable> others() {
         return List.copyOf(others.values());
     }
 
-    /** The nodes that are not among {@link #others}, each with the reason as far as it is known. */
+    /** The nodes that are not among {@link #others}, each with the reason if it is known. */
     Map<String, String> unreachable() {
-        var silent = new TreeMap<String, String>();
+        var reasons = new TreeMap<String, String>();
         Map<Integer, MemberTable> tables = others;
         for (int node = 0; node < nodes.size(); node++) {
             if (node != setup.identity().node() && !tables.containsKey(node)) {
-                silent.put(nodes.get(node), why(node));
+                reasons.put(nodes.get(node), unreachableReason(node));
             }
         }
-        return silent;
+        return reasons;
     }
 
-    private String why(int node) {
+    private String unreachableReason(int node) {
         Hint hint = recentHint(node);
-        Hint stranger = recentHint(UNKNOWN_NODE);
+        Hint unknownSender = recentHint(UNKNOWN_NODE);
         if (((alive >>> node) & 1) != 0) {
             return "it is still connecting";
         } else if (hint != null) {
-            return hint.sentence();
+            return hint.text();
         }
-        return stranger == null
+        return unknownSender == null
                 ? Member.NO_HEARTBEAT
-                : "it sends no heartbeat, but messages arrive from " + stranger.sentence();
+                : "it sends no heartbeat, but messages arrive from " + unknownSender.text();
     }
 
     private @Nullable Hint recentHint(int node) {
         Hint hint = hints.get(node);
-        long timeout = setup.membership().followerLost() * setup.membership().pulseNanos();
+        long timeout = setup.membership().followerMisses() * setup.membership().pulseNanos();
         return hint == null || System.nanoTime() - hint.at() > timeout ? null : hint;
     }
 
@@ -180,11 +178,11 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
         if (others.size() == nodes.size() - 1) {
             return true;
         }
-        Membership.Settings timeout = setup.membership();
-        long pulses = (System.nanoTime() - begun) / timeout.pulseNanos();
+        Membership.Settings settings = setup.membership();
+        long pulses = (System.nanoTime() - startedAt) / settings.pulseNanos();
         boolean allKnown =
                 Long.bitCount(alive | 1L << setup.identity().node()) <= others.size() + 1;
-        return allKnown && pulses >= timeout.leaderLost();
+        return allKnown && pulses >= settings.leaderMisses();
     }
 
     long refused() {
@@ -199,72 +197,73 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
     // ---- called by the transport
 
     @Override
-    public void install(View view, long living) {
+    public void install(View view, long liveNodes) {
         transport.installed(view);
         if (view.members() != members) {
             members = view.members();
-            here.logEvent(CommandLogLine.clusterStateUpdated());
-            here.onViewChanged();
+            callbacks.logEvent(CommandLogLine.clusterStateUpdated());
+            callbacks.onViewChanged();
         }
     }
 
     @Override
-    public void heard(int node, List<Neighbour> interfaces) {
+    public void onPulse(int node, List<Neighbour> interfaces) {
         if (transport.membership().alive(node)) {
-            // Its last heartbeat says nothing about why it may become unreachable later.
+            // An old hint would not explain a later failure.
             hints.remove(node);
         } else {
-            String why = "its heartbeats arrive, but it receives none from this node";
-            hints.put(node, new Hint(System.nanoTime(), why));
+            String reason = "its heartbeats arrive, but it receives none from this node";
+            hints.put(node, new Hint(System.nanoTime(), reason));
         }
     }
 
     @Override
-    public void heard(Envelope message) throws Refused {
+    public void onMessage(Envelope message) throws Refused {
         TableCodec.Part part = TableCodec.read(message.body(), nodes.size());
         int from = message.header().node();
         Membership membership = transport.membership();
         if (!membership.alive(from)) {
             return;
         }
-        if (!membership.recent(from, part.life())) {
+        if (!membership.isRecent(from, part.counter())) {
             throw new Refused(
                     Refusal.Reason.REPLAYED, "what node %d said is repeated".formatted(from));
         }
-        if (exchange.heard(from, part, System.nanoTime())) {
+        if (exchange.onMessage(from, part, System.nanoTime())) {
             MemberTable before = others.get(part.about());
             others = exchange.others();
-            MemberTable now = others.get(part.about());
-            if (before != null && now != null) {
-                logChanges(before, now, here);
+            MemberTable current = others.get(part.about());
+            if (before != null && current != null) {
+                logChanges(before, current, callbacks);
             }
-            here.onViewChanged();
+            callbacks.onViewChanged();
         }
     }
 
-    /** Logs which modules of a node have changed. */
-    static void logChanges(MemberTable before, MemberTable now, ClusterMembers.Callbacks here) {
-        for (String module : now.changedSince(before)) {
-            here.logEvent(CommandLogLine.moduleStateChanged(module, now.confinfo().node()));
+    static void logChanges(
+            MemberTable before, MemberTable current, ClusterMembers.Callbacks callbacks) {
+        for (String module : current.changedSince(before)) {
+            callbacks.logEvent(
+                    CommandLogLine.moduleStateChanged(module, current.confinfo().node()));
         }
     }
 
     @Override
-    public void turn(long living) {
-        exchange.turn(living, System.nanoTime(), setup.membership().pulseNanos());
-        if (living != alive) {
-            alive = living;
+    public void onTick(long liveNodes) {
+        exchange.onTick(liveNodes, System.nanoTime(), setup.membership().pulseNanos());
+        if (liveNodes != alive) {
+            alive = liveNodes;
             others = exchange.others();
-            here.onViewChanged();
+            callbacks.onViewChanged();
         }
     }
 
     @Override
-    public void refused(InetAddress from, Refusal refusal) {
+    public void onRefused(InetAddress from, Refusal refusal) {
         int node = nodeAt(from);
-        String why = Mismatch.ofClusterMember(refusal);
-        String sentence = node == UNKNOWN_NODE ? from.getHostAddress() + ": " + why : why;
-        hints.put(node, new Hint(System.nanoTime(), sentence));
+        String reason = Mismatch.ofClusterMember(refusal);
+        String text = node == UNKNOWN_NODE ? from.getHostAddress() + ": " + reason : reason;
+        hints.put(node, new Hint(System.nanoTime(), text));
     }
 
     private int nodeAt(InetAddress address) {
@@ -281,18 +280,18 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
     // ---- sending for the exchange
 
     @Override
-    public void all(TableCodec.Part part) {
+    public void sendToAll(TableCodec.Part part) {
         transport.transmit(datagram(part));
     }
 
     @Override
-    public void one(int node, TableCodec.Part part) {
+    public void sendTo(int node, TableCodec.Part part) {
         transport.transmit(node, datagram(part));
     }
 
     @Override
-    public long life() {
-        return transport.membership().life();
+    public long counter() {
+        return transport.membership().counter();
     }
 
     private MembershipTransport.Datagram datagram(TableCodec.Part part) {

@@ -13,15 +13,15 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.ha.farm.MemberTable;
 
 /**
- * Knows which nodes of the cluster live and which modules each has. Farms find their members in the
- * same way. Thread-safe.
+ * Tracks the live nodes of the cluster and their modules, with the same membership protocol as
+ * farms. Thread-safe.
  */
 public final class ClusterMembers implements AutoCloseable {
     private static final String DIFFERS = "?";
     private static final String WARNING = "~";
 
-    private final IncarnationSource numbers;
-    private final Callbacks here;
+    private final IncarnationSource incarnations;
+    private final Callbacks callbacks;
     private @Nullable ClusterLink link;
     private @Nullable MemberTable own;
     private Map<String, String> conditions = Map.of();
@@ -29,58 +29,51 @@ public final class ClusterMembers implements AutoCloseable {
     private Map<String, String> maintenance = Map.of();
     private long refusedBefore;
 
-    /** Gives this node a new number each time it joins a cluster. */
+    /** Provides a new incarnation each time this node joins a cluster. */
     @FunctionalInterface
     public interface IncarnationSource {
-        /** A number greater than all before on this node. On return it is on the disk. */
+        /** Returns a number greater than all earlier ones, after storing it on disk. */
         long next() throws IOException;
     }
 
-    /** What this class needs from the rest of the node. The methods must not wait. */
+    /** What this class needs from the rest of the node. The methods must not block. */
     public interface Callbacks {
-        /** A module changed on some node: this line is for the log. */
+        /** Logs a change of the membership, or of a module on any node. */
         void logEvent(CommandLogLine line);
 
-        /** The answer of {@link #viewFor} has changed for some module. */
+        /** The result of {@link #viewFor} has changed for some module. */
         void onViewChanged();
 
-        /**
-         * The names of the modules that run here and cannot be in this cluster yet.
-         *
-         * @param cluster its id, as in {@link #viewFor}
-         */
+        /** The local running modules that cannot use the cluster with this id yet. */
         Set<String> modulesBehind(String cluster);
 
-        /** The directory of the installed modules, to be named in advice. */
+        /** The directory of the installed modules, for messages. */
         String modulesDirectory();
     }
 
     /** Sends nothing before a cluster is applied. */
-    public ClusterMembers(IncarnationSource numbers, Callbacks here) {
-        this.numbers = numbers;
-        this.here = here;
+    public ClusterMembers(IncarnationSource incarnations, Callbacks callbacks) {
+        this.incarnations = incarnations;
+        this.callbacks = callbacks;
     }
 
-    /**
-     * Leaves the current cluster and joins this one; with null it only leaves. The names of the
-     * nodes are looked up anew.
-     */
+    /** Leaves the current cluster and joins the next, if any, resolving its names again. */
     public synchronized void apply(@Nullable Cluster next) throws IOException {
-        ClusterLink fresh = next == null ? null : new ClusterLink(next, numbers.next(), here);
+        ClusterLink newLink =
+                next == null ? null : new ClusterLink(next, incarnations.next(), callbacks);
         close();
         own = null;
-        link = fresh;
-        here.logEvent(CommandLogLine.clusterStateUpdated());
-        here.onViewChanged();
-        if (fresh != null) {
-            fresh.start();
+        link = newLink;
+        callbacks.logEvent(CommandLogLine.clusterStateUpdated());
+        callbacks.onViewChanged();
+        if (newLink != null) {
+            newLink.start();
         }
     }
 
-    /** Publishes this table of the local modules from now on. */
     public synchronized void publish(MemberTable table) {
         if (own != null) {
-            ClusterLink.logChanges(own, table, here);
+            ClusterLink.logChanges(own, table, callbacks);
         }
         own = table;
         republish();
@@ -89,19 +82,19 @@ public final class ClusterMembers implements AutoCloseable {
     /** Publishes which running modules cannot move to this cluster yet. */
     public synchronized void republish() {
         if (own != null && link != null) {
-            MemberTable now = own.behind(here.modulesBehind(link.id()));
-            link.publish(now.conditions(conditions).problems(problems).maintenance(maintenance));
+            MemberTable current = own.behind(callbacks.modulesBehind(link.id()));
+            link.publish(
+                    current.conditions(conditions).problems(problems).maintenance(maintenance));
         }
     }
 
     /** Publishes the condition of this node's modules as text, and its problems. */
-    public synchronized void publishConditions(Map<String, String> now, List<Problem> open) {
+    public synchronized void publishConditions(Map<String, String> current, List<Problem> open) {
         problems = open;
-        conditions = now;
+        conditions = current;
         republish();
     }
 
-    /** Publishes the maintenance state of this node's modules. */
     public synchronized void publishMaintenance(Map<String, String> announced) {
         if (!announced.equals(maintenance)) {
             maintenance = announced;
@@ -109,56 +102,56 @@ public final class ClusterMembers implements AutoCloseable {
         }
     }
 
-    /** Whether another node lives. */
-    public synchronized boolean seesOthers() {
-        return link != null && link.seesOthers();
+    public synchronized boolean hasLivePeers() {
+        return link != null && link.hasLivePeers();
     }
 
     /**
-     * The cluster state that is sent to a module. First {@code up} when another node lives, else
-     * {@code down}. Then the id of the applied cluster in hexadecimal digits. Then the names of its
-     * living nodes, this one among them; a {@code !} stands before a node on which the module may
-     * run and cannot be in that cluster yet. Then a line for each node whose module does not
-     * understand the one here: {@code ?}, its name, a blank, and the reason. At last, with {@code
-     * ~} before the name, what else differs and should not.
+     * The cluster state that is sent to a module process, in this order:
+     *
+     * <ol>
+     *   <li>{@code up} if another node is alive, otherwise {@code down};
+     *   <li>the id of the applied cluster, in hexadecimal;
+     *   <li>the live nodes, including this one, with {@code !} before those on which the module may
+     *       be running and cannot use that cluster yet;
+     *   <li>{@code ?NODE REASON} for each node whose module is incompatible with the local one;
+     *   <li>{@code ~TEXT} for each other setting that should not differ.
+     * </ol>
      */
     public synchronized List<String> viewFor(String module) {
         if (link == null) {
             return List.of("down");
         }
-        var words = new ArrayList<>(List.of(seesOthers() ? "up" : "down", link.id()));
+        var words = new ArrayList<>(List.of(hasLivePeers() ? "up" : "down", link.id()));
         words.addAll(link.members(module));
         if (own != null) {
-            Differences.apart(module, own, link.others(), here.modulesDirectory())
-                    .forEach((node, why) -> words.add(DIFFERS + node + " " + why));
+            Differences.apart(module, own, link.others(), callbacks.modulesDirectory())
+                    .forEach((node, reason) -> words.add(DIFFERS + node + " " + reason));
             var all = new ArrayList<>(List.of(own));
             all.addAll(link.others());
-            Differences.of(module, all, here.modulesDirectory()).stream()
+            Differences.of(module, all, callbacks.modulesDirectory()).stream()
                     .filter(each -> each.kind() == Difference.Kind.SETTING)
                     .forEach(each -> words.add(WARNING + each.text()));
         }
         return words;
     }
 
-    /** The tables of the other living nodes. */
+    /** The tables of the other live nodes. */
     public synchronized List<MemberTable> others() {
         return link == null ? List.of() : link.others();
     }
 
-    /** The nodes that are not among {@link #others}, each with the reason as far as it is known. */
+    /** The nodes that are not among {@link #others}, each with the reason if it is known. */
     public synchronized Map<String, String> unreachable() {
         return link == null ? Map.of() : link.unreachable();
     }
 
-    /** Whether nothing at all is heard of this node, so that it must be off or cut off. */
+    /** Whether not even refused datagrams arrive from the node, so it is off or disconnected. */
     public synchronized boolean isDown(String node) {
         return link != null && link.isDown(node);
     }
 
-    /**
-     * Whether each other node has sent its table, or is unreachable. For some seconds after the
-     * start that is not known.
-     */
+    /** Whether every other node has sent its table or timed out, which takes a few seconds. */
     public synchronized boolean isSettled() {
         return link == null || link.isSettled();
     }

@@ -16,9 +16,9 @@ import safekit.core.config.cluster.Lan;
 import safekit.core.config.cluster.Node;
 
 /**
- * Finds nodes whose name leads to the loopback address. Such a node hears nobody and takes all
- * others for dead. The cause is often a line in /etc/hosts: many installers give 127.0.1.1 to the
- * machine's own name.
+ * Finds nodes whose name resolves to a loopback address. Such a node receives no heartbeats and
+ * considers all others dead. The usual cause is /etc/hosts, where many installers map the host name
+ * to 127.0.1.1.
  */
 public final class Loopback {
     private static final Path HOSTS = Path.of("/etc/hosts");
@@ -36,13 +36,14 @@ public final class Loopback {
     static List<Finding> check(String file, ClusterConfig config, Path hosts) throws IOException {
         var findings = new Findings(file);
         for (Lan lan : config.lans()) {
-            boolean together = lan.nodes().stream().allMatch(each -> isLiteral(each.address()));
+            boolean singleMachine =
+                    lan.nodes().stream().allMatch(each -> isLoopbackLiteral(each.address()));
             for (Node node : lan.nodes()) {
                 HostAddress host = node.ownAddress();
-                if (lan.nodes().size() > 1 && !together && isLoopback(host)) {
+                if (lan.nodes().size() > 1 && !singleMachine && isLoopback(host)) {
                     findings.error(
                             node.source().of("addr"),
-                            sentence(host.host(), hosts),
+                            explain(host.host(), hosts),
                             "the other nodes of the lan '%s' cannot reach '%s' there"
                                     .formatted(lan.name(), node.name()),
                             "give the name its address in that lan, or write the IP address");
@@ -53,8 +54,8 @@ public final class Loopback {
     }
 
     /**
-     * Says that this node's name leads to the loopback address now, although other nodes of the lan
-     * are elsewhere; else null. /etc/hosts may have changed since the cluster was checked.
+     * Returns an error if this node's name resolves to a loopback address while the lan has remote
+     * nodes, otherwise null. /etc/hosts may have changed since the cluster was checked.
      */
     public static @Nullable String obstacle(Lan lan, String ownName) throws IOException {
         Node own = lan.node(ownName);
@@ -67,32 +68,32 @@ public final class Loopback {
                         .formatted(
                                 ownName,
                                 other.name(),
-                                sentence(own.ownAddress().host(), HOSTS),
+                                explain(own.ownAddress().host(), HOSTS),
                                 lan.name());
             }
         }
         return null;
     }
 
-    /** Says where the name gets its loopback address from. */
-    private static String sentence(String host, Path hosts) throws IOException {
-        String what = host + " is an address of this machine's loopback";
+    /** Names the line of the hosts file that is responsible, if there is one. */
+    private static String explain(String host, Path hosts) throws IOException {
+        String problem = host + " is an address of this machine's loopback";
         if (!Files.isReadable(hosts)) {
-            return what;
+            return problem;
         }
         List<String> lines = Files.readAllLines(hosts, StandardCharsets.ISO_8859_1);
         for (int number = 1; number <= lines.size(); number++) {
             String line = lines.get(number - 1).replaceFirst("#.*", "").strip();
             List<String> words = List.of(line.split("\\s+", -1));
-            boolean names = words.stream().skip(1).anyMatch(host::equalsIgnoreCase);
-            if (names && isLoopback(words.getFirst())) {
-                return "%s: line %d of %s is '%s'".formatted(what, number, hosts, line);
+            boolean matches = words.stream().skip(1).anyMatch(host::equalsIgnoreCase);
+            if (matches && isLoopback(words.getFirst())) {
+                return "%s: line %d of %s is '%s'".formatted(problem, number, hosts, line);
             }
         }
-        return what;
+        return problem;
     }
 
-    private static boolean isLiteral(HostAddress host) {
+    private static boolean isLoopbackLiteral(HostAddress host) {
         return host.literal() != null && isLoopback(host);
     }
 
@@ -104,7 +105,7 @@ public final class Loopback {
         try {
             return InetAddress.getByName(host).isLoopbackAddress();
         } catch (UnknownHostException e) {
-            return false; // Somebody else reports names without an address.
+            return false; // Unresolved names are reported separately.
         }
     }
 }

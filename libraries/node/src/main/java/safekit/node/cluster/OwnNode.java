@@ -21,13 +21,10 @@ import safekit.core.config.module.address.LocalAddress;
 import safekit.linux.sys.ProcFile;
 import safekit.node.socket.HostNames;
 
-/**
- * Finds out which node of cluster.xml this machine is: the one that has an address of this machine.
- */
+/** Identifies this machine among the nodes of cluster.xml by its addresses. */
 public final class OwnNode {
     private OwnNode() {}
 
-    /** The name of this machine. */
     public static String hostName() throws IOException {
         return ProcFile.line(Path.of("/proc/sys/kernel/hostname"));
     }
@@ -55,7 +52,8 @@ public final class OwnNode {
         for (Lan lan : config.lans()) {
             for (Node node : lan.nodes()) {
                 IpAddress own = lastKnown(node.ownAddress());
-                if (own != null && addresses.stream().anyMatch(at -> at.address().equals(own))) {
+                if (own != null
+                        && addresses.stream().anyMatch(local -> local.address().equals(own))) {
                     names.add(node.name());
                 }
             }
@@ -63,10 +61,10 @@ public final class OwnNode {
         return names;
     }
 
-    /** The name of the only node with an address of this machine; without one, another name. */
-    public static String name(ClusterConfig config, String otherwise) throws SocketException {
+    /** The name of the only node with an address of this machine, or else the fallback. */
+    public static String name(ClusterConfig config, String fallback) throws SocketException {
         Set<String> names = candidates(config, localAddresses());
-        return names.size() == 1 ? names.iterator().next() : otherwise;
+        return names.size() == 1 ? names.iterator().next() : fallback;
     }
 
     /** The IP address; null when it is a name that cannot be resolved. */

@@ -26,21 +26,21 @@ public final class SecondaryAddresses {
 
     private SecondaryAddresses() {}
 
-    /** One warning for each address of the next cluster that depends on one that is given up. */
+    /** One warning for each address of the next cluster that depends on an obsolete one. */
     public static List<String> warnings(Cluster before, ClusterConfig next, String ownNode)
             throws IOException {
         Set<String> needed = addresses(next, ownNode);
-        Set<String> givenUp = addresses(before.config(), before.ownNode());
-        givenUp.removeAll(needed);
+        Set<String> obsolete = addresses(before.config(), before.ownNode());
+        obsolete.removeAll(needed);
         var warnings = new ArrayList<String>();
-        for (Interface link : givenUp.isEmpty() ? List.<Interface>of() : Interfaces.read().all()) {
+        for (Interface link : obsolete.isEmpty() ? List.<Interface>of() : Interfaces.read().all()) {
             for (InterfaceAddress address : link.addresses()) {
                 String own = address.address().getHostAddress();
                 String first = firstOfSubnet(link, address).address().getHostAddress();
                 boolean depends =
                         address.address() instanceof Inet4Address
                                 && needed.contains(own)
-                                && givenUp.contains(first);
+                                && obsolete.contains(first);
                 if (depends && !promotes("all") && !promotes(link.name())) {
                     warnings.add(
                             ("Warning: removing %s from %s would also remove %s and cause a split brain."

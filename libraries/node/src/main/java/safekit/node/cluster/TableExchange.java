@@ -15,42 +15,35 @@ import safekit.core.protocol.wire.TableCodec;
 import safekit.core.protocol.wire.TableCodec.Part;
 
 /**
- * Collects the tables in which each node reports its modules. Each node sends its own table to all
- * others when it has changed, and once a second. When a node lives but its messages do not arrive
- * here, the other nodes pass its table on: each message says whose tables the sender lacks. Not
- * thread-safe.
+ * Exchanges the nodes' module tables. Each node sends its table to all others on every change and
+ * once a second. Each message also lists the tables that its sender lacks, so that other nodes can
+ * relay those of a node that is not directly reachable. Not thread-safe.
  */
 final class TableExchange {
     private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A table that was not confirmed for so long may have changed. */
+    /** A table that has not been confirmed for this long may be outdated. */
     private static final long STALE_NANOS = 3 * RESEND_NANOS;
 
-    /** Sends parts of tables. */
     interface Sender {
-        void all(Part part);
+        void sendToAll(Part part);
 
-        void one(int node, Part part);
+        void sendTo(int node, Part part);
 
-        /**
-         * The number by which the other members know this node's pulses; they use it to refuse
-         * replayed parts.
-         */
-        long life();
+        /** This node's heartbeat counter, by which receivers detect replayed parts. */
+        long counter();
     }
 
     private final List<String> nodes;
     private final int self;
     private final Sender sender;
-    private final Map<Integer, Share> shares = new TreeMap<>();
+    private final Map<Integer, TableState> states = new TreeMap<>();
     private long version;
     private long alive;
     private long sendAt;
 
     /**
-     * Sends nothing before {@link #publish}.
-     *
-     * @param incarnation of the conversation; tables of a later one have greater versions
+     * @param incarnation the initial table version, so that versions increase across restarts
      */
     TableExchange(List<String> nodes, int self, long incarnation, Sender sender) {
         this.nodes = nodes;
@@ -60,13 +53,13 @@ final class TableExchange {
     }
 
     /** The newest table of one node, with the parts of it that have arrived. */
-    private static final class Share {
+    private static final class TableState {
         private final long version;
         private final @Nullable Bytes[] parts;
         private @Nullable MemberTable table;
         private long confirmedAt;
 
-        Share(long version, int parts, @Nullable MemberTable before, long now) {
+        TableState(long version, int parts, @Nullable MemberTable before, long now) {
             this.version = version;
             this.parts = new Bytes[parts];
             table = before;
@@ -78,63 +71,57 @@ final class TableExchange {
         }
     }
 
-    /** Sends this table of the own node from now on. */
     void publish(MemberTable own, long now) {
         List<Bytes> parts = TableCodec.split(own);
-        var share = new Share(++version, parts.size(), own, now);
-        Arrays.setAll(share.parts, parts::get);
-        shares.put(self, share);
+        var state = new TableState(++version, parts.size(), own, now);
+        Arrays.setAll(state.parts, parts::get);
+        states.put(self, state);
         sendAt = now;
     }
 
-    /**
-     * Forgets the tables of dead nodes, and sends this node's table when that is due. Called when
-     * time has passed or the set of living nodes has changed.
-     *
-     * @param pulse the interval of the membership's pulses
-     */
-    void turn(long living, long now, long pulse) {
+    /** Discards the tables of dead nodes, and sends this node's table when it is due. */
+    void onTick(long liveNodes, long now, long pulseNanos) {
         for (int node = 0; node < nodes.size(); node++) {
-            boolean lives = ((living >>> node) & 1) != 0;
-            if (!lives && node != self) {
-                shares.remove(node);
+            boolean isAlive = ((liveNodes >>> node) & 1) != 0;
+            if (!isAlive && node != self) {
+                states.remove(node);
             } else if (((alive >>> node) & 1) == 0 && node != self) {
-                shares.put(node, new Share(0, 1, null, now));
-                // A node that is new for us accepts our messages only after our next pulse.
-                sendAt = Math.min(sendAt, now + pulse);
+                states.put(node, new TableState(0, 1, null, now));
+                // A newly seen node accepts our messages only after our next pulse.
+                sendAt = Math.min(sendAt, now + pulseNanos);
             }
         }
-        alive = living;
+        alive = liveNodes;
         if (now - sendAt >= 0) {
             sendAt = now + RESEND_NANOS;
-            parts(self, wanted(now)).forEach(sender::all);
+            parts(self, wanted(now)).forEach(sender::sendToAll);
         }
     }
 
     private long wanted(long now) {
         long wanted = 0;
-        for (Map.Entry<Integer, Share> each : shares.entrySet()) {
-            boolean old = now - each.getValue().confirmedAt >= STALE_NANOS;
-            wanted |= old && each.getKey() != self ? 1L << each.getKey() : 0;
+        for (Map.Entry<Integer, TableState> each : states.entrySet()) {
+            boolean stale = now - each.getValue().confirmedAt >= STALE_NANOS;
+            wanted |= stale && each.getKey() != self ? 1L << each.getKey() : 0;
         }
         return wanted;
     }
 
     private List<Part> parts(int about, long wanted) {
-        Share share = shares.get(about);
+        TableState state = states.get(about);
         var result = new ArrayList<Part>();
-        if (share != null && share.complete()) {
-            for (int number = 0; number < share.parts.length; number++) {
-                Bytes content = share.parts[number];
+        if (state != null && state.complete()) {
+            for (int number = 0; number < state.parts.length; number++) {
+                Bytes content = state.parts[number];
                 if (content != null) {
                     result.add(
                             new Part(
-                                    sender.life(),
+                                    sender.counter(),
                                     wanted,
                                     about,
-                                    share.version,
+                                    state.version,
                                     number,
-                                    share.parts.length,
+                                    state.parts.length,
                                     content));
                 }
             }
@@ -142,53 +129,52 @@ final class TableExchange {
         return result;
     }
 
-    /** Takes a part from a living node. Returns true when it completes a new table. */
-    boolean heard(int from, Part part, long now) throws Refused {
+    /** Handles a part from a live node. Returns true if it completes a new table. */
+    boolean onMessage(int from, Part part, long now) throws Refused {
         for (int about = 0; part.number() == 0 && about < nodes.size(); about++) {
             if (about != self && ((part.wanted() >>> about) & 1) != 0) {
-                parts(about, 0).forEach(each -> sender.one(from, each));
+                parts(about, 0).forEach(each -> sender.sendTo(from, each));
             }
         }
         int about = part.about();
-        Share share = shares.get(about);
-        if (about == self || share == null || part.version() < share.version) {
+        TableState state = states.get(about);
+        if (about == self || state == null || part.version() < state.version) {
             return false;
         }
-        if (part.version() > share.version) {
-            share = new Share(part.version(), part.parts(), share.table, now);
-            shares.put(about, share);
+        if (part.version() > state.version) {
+            state = new TableState(part.version(), part.parts(), state.table, now);
+            states.put(about, state);
         }
-        if (part.parts() != share.parts.length) {
+        if (part.parts() != state.parts.length) {
             return false;
         }
-        share.confirmedAt = now;
-        if (share.complete()) {
+        state.confirmedAt = now;
+        if (state.complete()) {
             return false;
         }
-        share.parts[part.number()] = part.content();
-        if (!share.complete()) {
+        state.parts[part.number()] = part.content();
+        if (!state.complete()) {
             return false;
         }
         var content = new ArrayList<Bytes>();
-        Collections.addAll(content, share.parts);
+        Collections.addAll(content, state.parts);
         try {
-            share.table = TableCodec.join(nodes.get(about), content);
+            state.table = TableCodec.join(nodes.get(about), content);
         } catch (Refused refused) {
-            // The part is read and refused again whenever it is sent, so that nobody takes the
-            // table as known.
-            Arrays.fill(share.parts, null);
+            // Discard the parts, so that each retransmission is refused too.
+            Arrays.fill(state.parts, null);
             throw refused;
         }
         return true;
     }
 
-    /** The tables of all other living nodes that have arrived, by node. */
+    /** The tables received from the other live nodes, by node index. */
     Map<Integer, MemberTable> others() {
         var tables = new TreeMap<Integer, MemberTable>();
-        shares.forEach(
-                (node, share) -> {
-                    if (node != self && share.table != null) {
-                        tables.put(node, share.table);
+        states.forEach(
+                (node, state) -> {
+                    if (node != self && state.table != null) {
+                        tables.put(node, state.table);
                     }
                 });
         return tables;

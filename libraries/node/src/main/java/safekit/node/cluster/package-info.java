@@ -1,15 +1,12 @@
 /**
- * The cluster to which this node belongs: its configuration, its commands and its living nodes.
+ * The cluster to which this node belongs.
  *
  * <ul>
- *   <li>{@link safekit.node.cluster.ClusterFiles}: SAFEVAR/cluster on disk: topology, key, what was
- *       applied.
- *   <li>{@link safekit.node.cluster.Cluster}: one applied cluster as this node sees it; immutable.
- *   <li>{@link safekit.node.cluster.ClusterCommands}: {@code safekit cluster ...}.
- *   <li>{@link safekit.node.cluster.OwnNode}: which node of the file this machine is.
- *   <li>{@link safekit.node.cluster.ClusterMembers}: who is alive and the global module table, over
- *       UDP; {@code ClusterLink} is this node in one applied cluster, {@code TableExchange} gathers
- *       the table. They speak as farms do ({@code node.member}).
+ *   <li>{@link safekit.node.cluster.ClusterCommands} executes {@code safekit cluster ...}, stores
+ *       the configuration in {@link safekit.node.cluster.ClusterFiles}, and provides it as an
+ *       immutable {@link safekit.node.cluster.Cluster}.
+ *   <li>{@link safekit.node.cluster.ClusterMembers} tracks the live nodes and their module tables,
+ *       with one {@code ClusterLink} for each applied configuration.
  * </ul>
  */
 package safekit.node.cluster;

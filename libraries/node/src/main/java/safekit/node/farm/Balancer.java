@@ -19,43 +19,40 @@ import safekit.linux.net.Interfaces;
 import safekit.node.socket.HostNames;
 
 /**
- * Sets the virtual addresses and the kernel's rules of a farm on this node, so that each client is
- * answered by the member that the farm has agreed on. One thread does that work. Any other thread
- * may call the methods. Those that throw wait for their result.
+ * Applies a farm's views to this node's virtual IP addresses and nftables rules. The work runs on a
+ * {@link BalancerThread}. Any other thread may call the methods; those that throw block.
  */
 final class Balancer {
     private static final long CHECK_MILLIS = 250;
     private static final int CHECKS_PER_REPAIR = 4;
     private static final Duration COUNT_INTERVAL = Duration.ofSeconds(10);
 
-    /** What this node does with packets for the virtual addresses. */
+    /** What this node does with packets for the virtual IP addresses. */
     private enum Mode {
-        NOTHING,
-        /** The rules of the balancer before this one are still in effect. */
+        INACTIVE,
+        /** The predecessor's rules are still in effect. */
         INHERITING,
-        /**
-         * The addresses are gone. Packets that clients still send here are sent on to the others.
-         */
+        /** The addresses are not set. Packets that still arrive are forwarded to the members. */
         FORWARDING,
         SERVING
     }
 
     private final FarmSetup setup;
     private final FarmTraffic.Listener listener;
-    private final BalancerThread thread = new BalancerThread(this::failed);
+    private final BalancerThread thread = new BalancerThread(this::onFailure);
     private final List<SharedNetwork> networks;
     private final SharedAddresses addresses;
     private final KernelRules rules;
     private final Groups groups;
-    private final ClientNotices clients;
+    private final ArpAnnouncer announcer;
     private final PinnedConnections pinned;
     private final Map<Integer, List<Neighbour>> neighbours = new TreeMap<>();
     private List<Neighbour> own = List.of();
-    private Mode mode = Mode.NOTHING;
+    private Mode mode = Mode.INACTIVE;
     private View view = View.NONE;
-    private boolean gathering;
+    private boolean collecting;
 
-    /** Why the kernel does not have the wanted rules; empty if it has them. */
+    /** Why the desired rules could not be loaded; empty if they were. */
     private String failure = "";
 
     private long checks;
@@ -63,9 +60,9 @@ final class Balancer {
     private @Nullable FarmLink link;
 
     /** While INHERITING, the balancer whose rules are in effect, and its mode. */
-    private @Nullable Balancer before;
+    private @Nullable Balancer predecessor;
 
-    private Mode inherited = Mode.NOTHING;
+    private Mode inheritedMode = Mode.INACTIVE;
 
     Balancer(FarmSetup setup, FarmTraffic.Listener listener) throws IOException {
         this.setup = setup;
@@ -75,62 +72,59 @@ final class Balancer {
         addresses = new SharedAddresses(networks, reset);
         rules = new KernelRules(networks);
         groups = new Groups(setup);
-        clients = new ClientNotices(setup, networks, groups, thread.executor());
+        announcer = new ArpAnnouncer(setup, networks, groups, thread.executor());
         pinned = new PinnedConnections(addresses, networks, groups, setup.self());
     }
 
     /** Starts checking and repairing the rules and addresses. Call it before the link starts. */
-    void start(FarmLink toOthers) {
-        link = toOthers;
+    void start(FarmLink farmLink) {
+        link = farmLink;
         thread.run(() -> publishInterfaces(Interfaces.read()));
         thread.every(CHECK_MILLIS, this::check);
     }
 
-    // ---- calls
+    // ---- called by FarmTraffic
 
     /**
-     * Replaces another balancer of this process, because the node has moved to another cluster.
-     * Call it before {@link #start}. The old rules stay in effect until the members have told each
-     * other which connections they have.
+     * Replaces a balancer after a cluster configuration change; call it before {@link #start}. The
+     * old rules stay in effect until the members have exchanged their pinned connections.
      */
-    void succeed(Balancer old) throws IOException {
-        Balancer holder = old.thread.await(() -> old.mode == Mode.INHERITING ? old.before : old);
+    void takeOverFrom(Balancer old) throws IOException {
+        Balancer holder =
+                old.thread.await(() -> old.mode == Mode.INHERITING ? old.predecessor : old);
         if (holder != old) {
             old.close();
         }
-        inherited = holder == null ? Mode.NOTHING : holder.thread.await(() -> holder.mode);
-        if (holder != null && inherited == Mode.NOTHING) {
+        inheritedMode = holder == null ? Mode.INACTIVE : holder.thread.await(() -> holder.mode);
+        if (holder != null && inheritedMode == Mode.INACTIVE) {
             holder.close();
         } else if (holder != null) {
-            before = holder;
+            predecessor = holder;
             mode = Mode.INHERITING;
-            gathering = true;
+            collecting = true;
         }
     }
 
-    /**
-     * Puts the rules of this balancer in the place of the old ones. It happens at once when the
-     * module does not wait for the members.
-     */
+    /** Replaces the predecessor's rules. Commands call this without waiting for the members. */
     private void replaceInherited() throws IOException {
         if (mode != Mode.INHERITING) {
             return;
         }
         Interfaces interfaces = Interfaces.read();
-        Balancer old = Objects.requireNonNull(before);
-        old.thread.await(() -> old.mode = Mode.NOTHING);
-        if (inherited == Mode.SERVING) {
+        Balancer old = Objects.requireNonNull(predecessor);
+        old.thread.await(() -> old.mode = Mode.INACTIVE);
+        if (inheritedMode == Mode.SERVING) {
             addresses.set(interfaces);
         }
-        keepOwn(); // Connections may have begun since the others were notified.
-        rules.apply(wanted(), interfaces, true);
-        mode = inherited;
-        before = null;
+        pinOwnConnections(); // Connections may have begun since the others were notified.
+        rules.apply(desiredRules(), interfaces, true);
+        mode = inheritedMode;
+        predecessor = null;
         old.thread.await(old::release);
         old.close();
     }
 
-    /** Closes what this balancer has open. Its addresses and rules stay. */
+    /** Closes the open handles, but leaves the addresses and rules in place. */
     private Mode release() throws IOException {
         addresses.release();
         rules.release();
@@ -145,17 +139,17 @@ final class Balancer {
                     Interfaces interfaces = Interfaces.read();
                     publishInterfaces(interfaces);
                     mode = Mode.FORWARDING;
-                    rules.apply(wanted(), interfaces, true);
-                    List<InetAddress> set = addresses.set(interfaces);
+                    rules.apply(desiredRules(), interfaces, true);
+                    List<InetAddress> added = addresses.set(interfaces);
                     mode = Mode.SERVING;
-                    for (InetAddress each : set) {
+                    for (InetAddress each : added) {
                         listener.log(Message.VIRTUAL_IP_SET.line("" + HostNames.literal(each)));
                     }
-                    return set;
+                    return added;
                 });
     }
 
-    /** Ends the connections and removes the addresses. The rules stay and send packets on. */
+    /** Ends the connections and removes the addresses. The rules keep forwarding packets. */
     void drop() throws IOException {
         thread.await(
                 () -> {
@@ -166,18 +160,17 @@ final class Balancer {
                 });
     }
 
-    /** Whether this node sends packets on to other members. */
-    boolean forwards() throws IOException {
+    boolean isForwarding() throws IOException {
         return thread.await(() -> mode == Mode.FORWARDING && view.members() != 0);
     }
 
     /** Removes the rules, unless the addresses are set again. */
-    void forget() throws IOException {
+    void removeRules() throws IOException {
         thread.await(
                 () -> {
                     replaceInherited();
                     if (mode == Mode.FORWARDING) {
-                        mode = Mode.NOTHING;
+                        mode = Mode.INACTIVE;
                         rules.remove();
                     }
                     return mode;
@@ -185,35 +178,35 @@ final class Balancer {
     }
 
     /** Calls back when this node has left and its connections have ended, or at the deadline. */
-    void drain(Runnable whenDone, Deadline end) {
+    void drain(Runnable whenDone, Deadline deadline) {
         thread.when(
                 () -> {
-                    boolean left = settled() && !view.has(setup.self());
-                    return left && (!serves() || addresses.unfinished() == 0);
+                    boolean left = isSettled() && !view.has(setup.self());
+                    return left && (!isServing() || addresses.openConnections() == 0);
                 },
                 whenDone,
-                end);
+                deadline);
     }
 
     /** Calls back when this node has its share of the traffic, or at the deadline. */
-    void joined(Runnable whenDone, Deadline end) {
-        thread.when(() -> settled() && view.has(setup.self()), whenDone, end);
+    void whenJoined(Runnable whenDone, Deadline deadline) {
+        thread.when(() -> isSettled() && view.has(setup.self()), whenDone, deadline);
     }
 
     /** Whether addresses were removed, because outdated rules would answer other nodes' clients. */
-    boolean holdsBack() {
-        return addresses.holdsBack();
+    boolean hasWithdrawnAddresses() {
+        return addresses.hasWithdrawnAddresses();
     }
 
-    private boolean serves() {
-        return (mode == Mode.INHERITING ? inherited : mode) == Mode.SERVING;
+    private boolean isServing() {
+        return (mode == Mode.INHERITING ? inheritedMode : mode) == Mode.SERVING;
     }
 
-    private boolean settled() {
+    private boolean isSettled() {
         return view.stage() == View.Stage.SETTLED && !isFailing();
     }
 
-    /** Prints which node answers which clients, as the kernel has it. */
+    /** Prints the bucket owners that are loaded in the kernel. */
     String print() throws IOException {
         return thread.await(() -> rules.print(groups.all()));
     }
@@ -222,72 +215,72 @@ final class Balancer {
         thread.close();
     }
 
-    // ---- called by the link on the transport's thread; these must return at once
+    // ---- called by the link on the transport's thread; these must not block
 
     /** Puts an agreed view into effect, then confirms it. Bit n of {@code alive} is node n. */
     void install(View next, long alive) {
         thread.run(
                 () -> {
                     view = next;
-                    pinned.only(alive);
-                    gathering = next.stage() == View.Stage.KEEPING || mode == Mode.INHERITING;
+                    pinned.retainLiveNodes(alive);
+                    collecting = next.stage() == View.Stage.PINNING || mode == Mode.INHERITING;
                     if (next.stage() != View.Stage.SETTLED) {
-                        clients.moving();
+                        announcer.onMoving();
                     }
-                    if (gathering) {
-                        gather(next);
+                    if (collecting) {
+                        collectPinned(next);
                     } else {
-                        keepOwn();
-                        toOthers().offer(next, pinned.own());
+                        pinOwnConnections();
+                        link().offer(next, pinned.own());
                         apply();
                     }
                 });
     }
 
-    private void keepOwn() throws IOException {
-        if (serves()) {
-            pinned.keepOwn(view);
+    private void pinOwnConnections() throws IOException {
+        if (isServing()) {
+            pinned.pinOwnConnections(view);
         }
     }
 
-    private void gather(View next) throws IOException {
-        List<PinnedConnection> own = serves() ? pinned.claimed(next) : List.of();
-        toOthers().keep(next, own, others -> thread.run(() -> gathered(next, own, others)));
+    private void collectPinned(View next) throws IOException {
+        List<PinnedConnection> own = isServing() ? pinned.claimed(next) : List.of();
+        link().exchangePinned(
+                        next,
+                        own,
+                        others -> thread.run(() -> onPinnedCollected(next, own, others)));
     }
 
-    /**
-     * Takes the connections that other nodes keep. When the kernel refuses the rules, {@link
-     * #repair} begins again.
-     */
-    private void gathered(View of, List<PinnedConnection> own, List<PinnedConnection> others)
+    /** If the kernel rejects the rules, {@link #repair} restarts the collection. */
+    private void onPinnedCollected(
+            View forView, List<PinnedConnection> own, List<PinnedConnection> others)
             throws IOException {
-        if (of.equals(view)) {
-            pinned.gathered(of, own, others);
+        if (forView.equals(view)) {
+            pinned.replaceAll(forView, own, others);
             apply();
-            gathering = false;
+            collecting = false;
         }
     }
 
-    /** A node's interfaces on the networks of the virtual addresses have changed. */
+    /** A node's interfaces on the networks of the virtual IP addresses have changed. */
     void interfacesChanged(int node, List<Neighbour> interfaces) {
         thread.run(
                 () -> {
                     neighbours.put(node, interfaces);
-                    if (!gathering) {
+                    if (!collecting) {
                         apply();
                     }
                 });
     }
 
-    /** The node with this number has timed out on all networks. */
-    void lostNode(int node) {
+    void onNodeLost(int node) {
         listener.log(Message.NODE_CONTACT_LOST.line(setup.nodes().get(node)));
         listener.log(Message.FARM_NODE_UNREACHABLE.line(setup.nodes().get(node)));
-        // Views cover only members. The clients of another node must hear that it is gone, too.
+        // A non-member's death causes no new view, but its pinned connections must be reset too.
         thread.run(
                 () -> {
-                    pinned.only(~(1L << node));
-                    if (!gathering) {
+                    pinned.retainLiveNodes(~(1L << node));
+                    if (!collecting) {
                         apply();
                     }
                 });
@@ -303,111 +296,109 @@ final class Balancer {
     private void apply() throws IOException {
         if (mode == Mode.INHERITING) {
             replaceInherited();
-        } else if (mode != Mode.NOTHING) {
-            rules.apply(wanted(), Interfaces.read(), isFailing());
+        } else if (mode != Mode.INACTIVE) {
+            rules.apply(desiredRules(), Interfaces.read(), isFailing());
         }
         if (isFailing()) {
             listener.log(Message.BALANCING_RESTORED.line(failure));
             failure = "";
         }
-        toOthers().transport().installed(view);
+        link().transport().installed(view);
         if (view.stage() == View.Stage.SETTLED && view.number() > 0) {
             groups.reportShares(view, listener);
-            clients.settled(view, neighbours);
+            announcer.onSettled(view, neighbours);
         }
     }
 
-    private KernelRules.Wanted wanted() {
+    private KernelRules.Desired desiredRules() {
         var byNetwork = new ArrayList<List<Neighbour>>();
-        for (int place = 0; place < networks.size(); place++) {
-            var there = new ArrayList<Neighbour>();
+        for (int index = 0; index < networks.size(); index++) {
+            var onNetwork = new ArrayList<Neighbour>();
             for (List<Neighbour> interfaces : neighbours.values()) {
-                if (place < interfaces.size()) {
-                    there.add(interfaces.get(place));
+                if (index < interfaces.size()) {
+                    onNetwork.add(interfaces.get(index));
                 }
             }
-            byNetwork.add(there);
+            byNetwork.add(onNetwork);
         }
-        return new KernelRules.Wanted(view.stage(), groups.owners(view), pinned.all(), byNetwork);
+        return new KernelRules.Desired(view.stage(), groups.owners(view), pinned.all(), byNetwork);
     }
 
-    /** Publishes this node's interfaces and addresses. */
     private void publishInterfaces(Interfaces interfaces) {
-        List<Neighbour> now =
+        List<Neighbour> current =
                 networks.stream().map(each -> each.own(each.link(interfaces))).toList();
-        if (!now.equals(own)) {
-            own = now;
-            toOthers().transport().advertise(now);
+        if (!current.equals(own)) {
+            own = current;
+            link().transport().advertise(current);
         }
     }
 
     /** Checks the rules most often, because without them this node would answer all clients. */
     private void check() throws IOException {
         checks++;
-        if (checks % CHECKS_PER_REPAIR == 0 || rules.touched()) {
+        if (checks % CHECKS_PER_REPAIR == 0 || rules.generationChanged()) {
             repair();
         }
     }
 
-    /** Repairs rules, addresses and interfaces that others have changed. */
+    /** Repairs the effects of external changes to rules, addresses and interfaces. */
     private void repair() throws IOException {
-        boolean waits = mode == Mode.INHERITING && !isFailing();
-        if (mode == Mode.NOTHING || waits) {
+        boolean awaitingView = mode == Mode.INHERITING && !isFailing();
+        if (mode == Mode.INACTIVE || awaitingView) {
             return;
         }
         Interfaces interfaces = Interfaces.read();
         publishInterfaces(interfaces);
         if (isFailing()) {
-            tryAgain();
+            retry();
         }
         if (isFailing()) {
             return;
         }
-        String damage = rules.damage(interfaces);
-        if (!damage.isEmpty()) {
-            rules.apply(wanted(), interfaces, true);
-            listener.log(Message.BALANCING_RESTORED.line(damage));
+        String drift = rules.findDrift(interfaces);
+        if (!drift.isEmpty()) {
+            rules.apply(desiredRules(), interfaces, true);
+            listener.log(Message.BALANCING_RESTORED.line(drift));
         }
         if (mode == Mode.SERVING) {
-            count();
-            for (InetAddress gone : addresses.missing(interfaces)) {
+            reportConnectionCounts();
+            for (InetAddress removed : addresses.missing(interfaces)) {
                 addresses.set(interfaces);
-                String what = "address " + HostNames.literal(gone) + " was removed";
-                listener.log(Message.BALANCING_RESTORED.line(what));
+                String reason = "address " + HostNames.literal(removed) + " was removed";
+                listener.log(Message.BALANCING_RESTORED.line(reason));
             }
         }
     }
 
     /**
-     * Tries again to load the rules. When that fails and the others have gone on without this node,
-     * it removes addresses whose packets all nodes get. By its old rules it would answer clients
-     * that have a new node.
+     * Retries loading the rules. If that fails and other nodes have taken over, withdraws the
+     * {@code vmac_invisible} addresses, because the outdated rules would answer their clients.
      */
-    private void tryAgain() throws IOException {
-        BalancerThread.Task again = gathering ? () -> gather(view) : this::apply;
+    private void retry() throws IOException {
+        BalancerThread.Task attempt = collecting ? () -> collectPinned(view) : this::apply;
         try {
-            again.run();
+            attempt.run();
         } finally {
             boolean replaced = view.members() != 0 && !view.has(setup.self());
-            boolean over = view.stage() == View.Stage.SETTLED && isFailing();
-            if (over && mode == Mode.SERVING && addresses.holdBack(replaced)) {
+            boolean stillFailing = view.stage() == View.Stage.SETTLED && isFailing();
+            if (stillFailing && mode == Mode.SERVING && addresses.withdrawIfReplaced(replaced)) {
                 listener.log(Message.BALANCING_FAILED.line("the other nodes answer for this one"));
             }
         }
     }
 
-    private void count() throws IOException {
+    private void reportConnectionCounts() throws IOException {
         if (nextCount.hasPassed()) {
             nextCount = Deadline.after(COUNT_INTERVAL);
-            addresses.counted().forEach(listener::resource);
+            addresses.connectionCounts().forEach(listener::resource);
         }
     }
 
-    private FarmLink toOthers() {
+    private FarmLink link() {
         return Objects.requireNonNull(link);
     }
 
-    private void failed(String reason) {
+    private void onFailure(String reason) {
         if (!reason.equals(failure)) {
             listener.log(Message.BALANCING_FAILED.line(reason));
         }

@@ -17,7 +17,7 @@ final class BalancerThread {
     private static final long POLL_MILLIS = 50;
     private static final long LAST_TASK_SECONDS = 5;
 
-    private final Consumer<String> failed;
+    private final Consumer<String> onFailure;
     private final ScheduledExecutorService thread = Threads.scheduler("balancer");
 
     interface Task {
@@ -25,11 +25,10 @@ final class BalancerThread {
     }
 
     /**
-     * @param failed receives the reason when a task fails that nobody waits for; called by the
-     *     thread
+     * @param onFailure called on this thread with the reason when an asynchronous task fails
      */
-    BalancerThread(Consumer<String> failed) {
-        this.failed = failed;
+    BalancerThread(Consumer<String> onFailure) {
+        this.onFailure = onFailure;
     }
 
     ScheduledExecutorService executor() {
@@ -37,20 +36,20 @@ final class BalancerThread {
     }
 
     void run(Task task) {
-        thread.execute(() -> guarded(task));
+        thread.execute(() -> runGuarded(task));
     }
 
     void every(long millis, Task task) {
         var _ =
                 thread.scheduleWithFixedDelay(
-                        () -> guarded(task), millis, millis, TimeUnit.MILLISECONDS);
+                        () -> runGuarded(task), millis, millis, TimeUnit.MILLISECONDS);
     }
 
-    private void guarded(Task task) {
+    private void runGuarded(Task task) {
         try {
             task.run();
-        } catch (IOException why) {
-            failed.accept("" + why.getMessage());
+        } catch (IOException e) {
+            onFailure.accept("" + e.getMessage());
         } catch (RuntimeException | Error bug) {
             // An executor would swallow it.
             Thread self = Thread.currentThread();
@@ -62,27 +61,27 @@ final class BalancerThread {
      * Runs {@code whenDone} as soon as the condition holds, or at the deadline. A failed check is
      * repeated, because the module is waiting for the answer. Nothing runs after {@link #close}.
      */
-    void when(Poll.Condition<IOException> condition, Runnable whenDone, Deadline end) {
+    void when(Poll.Condition<IOException> condition, Runnable whenDone, Deadline deadline) {
         run(
                 () -> {
-                    boolean over = end.hasPassed();
+                    boolean done = deadline.hasPassed();
                     try {
-                        over = over || condition.holds();
+                        done = done || condition.holds();
                     } finally {
-                        if (over) {
+                        if (done) {
                             whenDone.run();
                         } else {
-                            later(() -> when(condition, whenDone, end));
+                            scheduleRetry(() -> when(condition, whenDone, deadline));
                         }
                     }
                 });
     }
 
-    private void later(Runnable again) {
+    private void scheduleRetry(Runnable retry) {
         try {
-            var _ = thread.schedule(again, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = thread.schedule(retry, POLL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException closed) {
-            // Those who wait ask the balancer that has replaced this one.
+            // FarmTraffic registers pending waits again with the next balancer.
         }
     }
 
@@ -90,15 +89,15 @@ final class BalancerThread {
     <T> T await(Callable<T> task) throws IOException {
         try {
             return Interrupts.orFail("the balancer", () -> thread.submit(task).get());
-        } catch (ExecutionException why) {
-            if (why.getCause() instanceof IOException refused) {
-                throw refused;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException cause) {
+                throw cause;
             }
-            throw new IllegalStateException("the balancer of the farm", why.getCause());
+            throw new IllegalStateException("the balancer of the farm", e.getCause());
         }
     }
 
-    /** Begins no more tasks, and waits for the one that runs. */
+    /** Discards the queued tasks and waits for the running one. */
     void close() {
         thread.shutdownNow();
         Interrupts.run(() -> thread.awaitTermination(LAST_TASK_SECONDS, TimeUnit.SECONDS));

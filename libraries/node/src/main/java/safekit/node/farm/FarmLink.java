@@ -24,39 +24,38 @@ import safekit.node.member.LanRoutes;
 import safekit.node.member.MembershipTransport;
 
 /**
- * Exchanges messages with the other members of a farm: who is a member, which interfaces each one
- * has, and which connections stay with it. Any thread may call the methods; they return at once.
+ * Exchanges membership, interface addresses and pinned connections with the other nodes of a farm.
+ * Thread-safe and non-blocking.
  */
 final class FarmLink implements MembershipTransport.Listener {
 
-    /** How often the transport calls {@link #turn} in each pulse of the membership. */
-    private static final int TURNS = 2;
+    private static final int TICKS_PER_PULSE = 2;
 
     private final FarmSetup setup;
     private final Balancer balancer;
     private final MembershipTransport transport;
     private final AddressSearch search;
     private final PinnedConnectionExchange exchange;
-    private final Map<Integer, List<Neighbour>> places = new TreeMap<>();
-    private volatile long living;
+    private final Map<Integer, List<Neighbour>> interfacesByNode = new TreeMap<>();
+    private volatile long liveNodes;
     private volatile long members;
 
     /** Nodes and reasons that were already logged. Only for the transport's thread. */
     private final Set<String> logged = new HashSet<>();
 
     /**
-     * Sends nothing before {@link #start}. Looks up names, which may take seconds. That must come
-     * first: a node that asks nobody hears nobody, and would take all clients.
+     * Resolves names, which may take seconds. This must precede {@link #start}: without peer
+     * addresses, the node would consider itself alone and take all clients.
      */
     FarmLink(FarmSetup setup, Balancer balancer) throws IOException {
         this.setup = setup;
         this.balancer = balancer;
-        int pulses = setup.conversation().membership().leaderLost();
-        exchange = new PinnedConnectionExchange(this::sendTo, TURNS * pulses);
+        int pulses = setup.transport().membership().leaderMisses();
+        exchange = new PinnedConnectionExchange(this::sendTo, TICKS_PER_PULSE * pulses);
         List<String> _ = setup.addresses().resolve();
-        transport = new MembershipTransport("farm", setup.conversation(), Kind.CONNECTIONS, this);
-        transport.routes(setup.addresses().known());
-        search = new AddressSearch("farm names", setup.addresses(), transport::routes);
+        transport = new MembershipTransport("farm", setup.transport(), Kind.CONNECTIONS, this);
+        transport.setRoutes(setup.addresses().known());
+        search = new AddressSearch("farm names", setup.addresses(), transport::setRoutes);
     }
 
     void start() {
@@ -64,50 +63,48 @@ final class FarmLink implements MembershipTransport.Listener {
         search.start();
     }
 
-    /** The membership protocol of the farm. */
     MembershipTransport transport() {
         return transport;
     }
 
     /**
-     * Tells the others which connections stay with this node in this view.
+     * Offers this node's pinned connections for a view, and collects those of the other nodes.
      *
-     * @param done receives the connections that stay with the others, on the transport's thread
+     * @param done receives the collected connections, on the transport's thread
      */
-    void keep(View view, List<PinnedConnection> own, Consumer<List<PinnedConnection>> done) {
+    void exchangePinned(
+            View view, List<PinnedConnection> own, Consumer<List<PinnedConnection>> done) {
         transport.post(() -> exchange.begin(view.number(), own, done));
     }
 
-    /** Sets which connections stay with this node in this view, for nodes that ask. */
+    /** Offers this node's pinned connections for a view, without collecting any. */
     void offer(View view, List<PinnedConnection> own) {
         transport.post(() -> exchange.offer(view.number(), own));
     }
 
-    /** The names of the other living nodes. */
-    List<String> living() {
-        return setup.names(living & ~(1L << setup.self()));
+    List<String> livePeers() {
+        return setup.names(liveNodes & ~(1L << setup.self()));
     }
 
     boolean othersHaveTraffic() {
-        return (members & living & ~(1L << setup.self())) != 0;
+        return (members & liveNodes & ~(1L << setup.self())) != 0;
     }
 
-    /** Stops sending and frees the ports. */
     void close() {
         search.close();
         transport.close();
     }
 
-    private void sendTo(int node, PinnedConnectionCodec.Said message) {
-        MembershipTransport.Setup me = setup.conversation();
+    private void sendTo(int node, PinnedConnectionCodec.Message message) {
+        MembershipTransport.Setup local = setup.transport();
         transport.transmit(
                 node,
                 (out, lan, sequence, seals) ->
                         PinnedConnectionCodec.datagram(
                                 out,
-                                me.identity(),
+                                local.identity(),
                                 lan,
-                                me.incarnation(),
+                                local.incarnation(),
                                 sequence,
                                 message,
                                 seals));
@@ -122,41 +119,41 @@ final class FarmLink implements MembershipTransport.Listener {
     }
 
     @Override
-    public void heard(int node, List<Neighbour> interfaces) {
-        if (!interfaces.equals(places.put(node, interfaces))) {
+    public void onPulse(int node, List<Neighbour> interfaces) {
+        if (!interfaces.equals(interfacesByNode.put(node, interfaces))) {
             balancer.interfacesChanged(node, interfaces);
         }
     }
 
     @Override
-    public void heard(Envelope message) throws Refused {
-        exchange.heard(message.header().node(), PinnedConnectionCodec.read(message.body()));
+    public void onMessage(Envelope message) throws Refused {
+        exchange.onMessage(message.header().node(), PinnedConnectionCodec.read(message.body()));
     }
 
     @Override
-    public void turn(long alive) {
-        living = alive;
+    public void onTick(long alive) {
+        liveNodes = alive;
         var others = new ArrayList<Integer>();
         for (int node = 0; node < setup.nodes().size(); node++) {
             if (node != setup.self() && ((alive >>> node) & 1) != 0) {
                 others.add(node);
             }
         }
-        exchange.turn(others);
+        exchange.onTick(others);
     }
 
     @Override
-    public void lostNode(int node) {
-        balancer.lostNode(node);
+    public void onNodeLost(int node) {
+        balancer.onNodeLost(node);
     }
 
     @Override
-    public void lostPeer(String address) {
+    public void onPeerLost(String address) {
         balancer.log(Message.PEER_CONTACT_LOST.line(address));
     }
 
     @Override
-    public void refused(InetAddress from, Refusal refusal) {
+    public void onRefused(InetAddress from, Refusal refusal) {
         for (LanRoutes lan : setup.addresses().known()) {
             for (var peer : lan.peers().entrySet()) {
                 String name = setup.nodes().get(peer.getKey());
@@ -164,8 +161,8 @@ final class FarmLink implements MembershipTransport.Listener {
                 if (isSender
                         && refusal.isSignOfLife()
                         && logged.add(name + " " + refusal.reason())) {
-                    String why = Mismatch.ofFarmMember(name, refusal);
-                    balancer.log(Message.PRINT_EVENT.line(why).from("vipd"));
+                    String reason = Mismatch.ofFarmMember(name, refusal);
+                    balancer.log(Message.PRINT_EVENT.line(reason).from("vipd"));
                 }
             }
         }

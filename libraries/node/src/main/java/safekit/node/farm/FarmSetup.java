@@ -21,21 +21,18 @@ import safekit.node.member.LanRoutes;
 import safekit.node.member.MembershipTransport;
 
 /**
- * What the configuration says about the traffic of a farm module on this node. It does not change,
- * except for addresses that are found later.
+ * The configuration of a farm's traffic on this node. Immutable, except for addresses that are
+ * resolved later.
  *
- * @param module name of the module
- * @param nodes names of the farm's nodes, in the order of cluster.xml
- * @param conversation identifies this node to the others; its key is that of the module, else of
- *     the cluster
- * @param addresses where the nodes reach each other
- * @param vip null when the farm has a load balancer of its own
- * @param resolved addresses for the names in {@code vip}
+ * @param nodes the names of the farm's nodes, in the order of cluster.xml
+ * @param transport its key is the module's if there is one, otherwise the cluster's
+ * @param vip null if the farm uses an external load balancer
+ * @param resolved the addresses of the names in {@code vip}
  */
 public record FarmSetup(
         String module,
         List<String> nodes,
-        MembershipTransport.Setup conversation,
+        MembershipTransport.Setup transport,
         AddressBook addresses,
         @Nullable VirtualIp vip,
         Map<String, InetAddress> resolved) {
@@ -52,11 +49,7 @@ public record FarmSetup(
     public record LocalMember(
             String module, int moduleId, String node, long cluster, long incarnation) {}
 
-    /**
-     * Takes the setup from the configuration.
-     *
-     * @throws IOException with the reason when this node has no part in the farm
-     */
+    /** Fails if this node is not part of the farm. */
     public static FarmSetup of(
             LocalMember local,
             Farm farm,
@@ -124,7 +117,7 @@ public record FarmSetup(
     }
 
     Identity identity() {
-        return conversation.identity();
+        return transport.identity();
     }
 
     int self() {

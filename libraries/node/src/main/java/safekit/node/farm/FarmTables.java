@@ -22,12 +22,12 @@ final class FarmTables {
 
     /** Removes all tables of a module, if there are any. */
     static void remove(String module) throws IOException {
-        Pattern ours =
+        Pattern moduleTable =
                 Pattern.compile("table netdev (" + Pattern.quote("safekit_" + module) + "_\\d+)");
         var text = new StringBuilder();
-        Matcher found = ours.matcher(Nft.list("tables netdev"));
+        Matcher found = moduleTable.matcher(Nft.list("tables netdev"));
         while (found.find()) {
-            text.append(Tables.removing(found.group(1)));
+            text.append(Tables.removeScript(found.group(1)));
         }
         if (!text.isEmpty()) {
             Nft.load(text.toString());
@@ -35,22 +35,20 @@ final class FarmTables {
     }
 
     /**
-     * Asks the kernel whether it would take the rules of these networks, and changes nothing. The
-     * rules are tried on the loopback interface, because the real one may be missing.
+     * Checks that the kernel would accept the rules, without loading them. Uses the loopback
+     * interface, because the real one may be missing.
      */
     static void check(List<SharedNetwork> networks) throws IOException {
         var text = new StringBuilder();
         for (SharedNetwork network : networks) {
-            text.append(Tables.replacing(network.anywhere()));
+            text.append(Tables.replaceScript(network.loopbackPlan()));
         }
         if (!text.isEmpty()) {
             Nft.check(text.toString());
         }
     }
 
-    /**
-     * Which node owns each bucket of a group, as the kernel has it. Nodes count from 1; 0 = nobody.
-     */
+    /** Reads a group's bucket owners from the kernel. Nodes count from 1; 0 means no owner. */
     static int[] owners(String table, int group) throws IOException {
         var owners = new int[Buckets.COUNT];
         Matcher element = OWNER.matcher(Nft.list("map netdev " + table + " new" + group));
@@ -63,7 +61,7 @@ final class FarmTables {
         return owners;
     }
 
-    /** The owners of these buckets, written like those of {@link #owners}. */
+    /** Converts to the format of {@link #owners}. */
     static int[] numbers(Buckets buckets) {
         return IntStream.range(0, Buckets.COUNT).map(bucket -> buckets.owner(bucket) + 1).toArray();
     }

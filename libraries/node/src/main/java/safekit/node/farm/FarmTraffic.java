@@ -14,39 +14,31 @@ import safekit.linux.concurrent.Poll;
 import safekit.linux.net.Nft;
 
 /**
- * The traffic of a farm module on this node (docs/farm.md). All members have the virtual addresses,
- * and rules in the kernel give each client to one of them.
+ * Controls the traffic of a farm module on this node (docs/design/farms.md).
  *
- * <p>In the order of a module's life: {@link #start} with the process, so that the members know
- * each other early; {@link #claim} and {@link #open} on entering UP; {@link #close} and, once it
- * says so, {@link #drop} on leaving; {@link #end} before the process ends. Methods may be called by
- * any thread; {@code claim}, {@code drop} and {@code end} block for a moment.
+ * <p>A module calls {@link #start} when its process starts, so that the nodes discover each other
+ * early; {@link #claim} and {@link #open} on entering UP; {@link #close} and, after its callback,
+ * {@link #drop} on leaving UP; and {@link #end} before it exits. Thread-safe; {@code claim}, {@code
+ * drop} and {@code end} block briefly.
  */
 public final class FarmTraffic {
-    /** Connections that are still open so long after {@link #close} are cut off. */
+    /** How long open connections may continue after {@link #close}. */
     public static final long DRAIN_MILLIS = 10_000;
 
-    /** A start waits for this node's share no longer than this. */
+    /** How long a start waits for this node's share of the traffic. */
     public static final long JOIN_MILLIS = 10_000;
 
     /**
-     * For so long after {@link #drop} this node sends packets on that clients still send to it.
-     * Most were told to send elsewhere when it left; the others will ask again by themselves.
+     * How long this node keeps forwarding packets after {@link #drop}. Most clients were redirected
+     * when it left, and the rest will send a new ARP request.
      */
     public static final long GRACE_MILLIS = 1_000;
 
-    /**
-     * Receives log lines and resources from the threads that handle the traffic. Its methods must
-     * return at once.
-     */
+    /** Receives log lines and resources from the farm's threads. The methods must not block. */
     public interface Listener {
-        /** Takes a line for the log of the module. */
         void log(LogLine line);
 
-        /**
-         * Takes the share of this node in a group, for example {@code farm.<group>_0} = {@code
-         * 50%}.
-         */
+        /** Sets a resource, for example {@code farm.<group>_0} = {@code 50%}. */
         void resource(String name, String value);
     }
 
@@ -55,27 +47,23 @@ public final class FarmTraffic {
     private volatile Balancer balancer;
     private volatile FarmLink link;
 
-    /** How many datagrams the links before this one refused. */
+    /** The number of datagrams that earlier links refused. */
     private volatile long refusedBefore;
 
     private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
 
-    /** Whether this node wants its share. */
-    private boolean sharing;
+    private boolean wantsTraffic;
 
-    private boolean taken;
+    private boolean claimed;
     private boolean dropped;
     private boolean ending;
     private Deadline grace = Deadline.after(Duration.ZERO);
 
-    /** Whether this node can answer clients. Only then scripts may open the traffic. */
+    /** Whether this node can answer clients. Scripts may open the traffic only then. */
     private boolean serving;
 
-    /**
-     * Somebody who waits until this node has its share, or has left. The wait goes on when the
-     * module moves to another cluster.
-     */
-    private record Wait(boolean forShare, Runnable whenDone, Deadline end) {}
+    /** A pending wait for a join or a drain. It survives a cluster configuration change. */
+    private record Wait(boolean forJoin, Runnable whenDone, Deadline deadline) {}
 
     private FarmTraffic(FarmSetup setup, Listener listener, Balancer balancer, FarmLink link) {
         this.setup = setup;
@@ -84,12 +72,7 @@ public final class FarmTraffic {
         this.link = link;
     }
 
-    /**
-     * Finds out for {@code safekit config} whether this machine can balance this traffic. Changes
-     * nothing.
-     *
-     * @throws IOException with the reason when it cannot
-     */
+    /** A dry run for {@code safekit config}: fails if this machine cannot balance the traffic. */
     public static void check(FarmSetup setup) throws IOException {
         try {
             FarmTables.check(SharedNetwork.of(setup));
@@ -111,8 +94,8 @@ public final class FarmTraffic {
     }
 
     /**
-     * Moves to another cluster. Clients notice nothing: the current rules stay in the kernel until
-     * the nodes there agree, some seconds later.
+     * Switches to a new cluster configuration without affecting clients: the current rules stay in
+     * the kernel until the nodes agree on a view, some seconds later.
      *
      * @param next the setup of the same module with a greater incarnation
      */
@@ -122,25 +105,24 @@ public final class FarmTraffic {
         }
         var newBalancer = new Balancer(next, listener);
         var newLink = new FarmLink(next, newBalancer);
-        newBalancer.succeed(balancer);
+        newBalancer.takeOverFrom(balancer);
         link.close();
         refusedBefore += link.transport().refused();
         balancer = newBalancer;
         link = newLink;
         newBalancer.start(newLink);
-        newLink.transport().open(sharing);
+        newLink.transport().setOpen(wantsTraffic);
         newLink.start();
-        waits.forEach(this::ask);
+        waits.forEach(this::register);
     }
 
-    /** Whether this node has removed addresses on purpose, because the others answer for it. */
-    public boolean holdsBack() {
-        return balancer.holdsBack();
+    /** Whether this node has removed addresses deliberately, because others have taken over. */
+    public boolean hasWithdrawnAddresses() {
+        return balancer.hasWithdrawnAddresses();
     }
 
-    /** The names of the other living nodes. */
-    public List<String> living() {
-        return link.living();
+    public List<String> livePeers() {
+        return link.livePeers();
     }
 
     /** Whether another node has a share of the traffic. */
@@ -153,17 +135,14 @@ public final class FarmTraffic {
         return setup.self();
     }
 
-    private synchronized void share(boolean on) {
-        sharing = on;
-        link.transport().open(on);
+    private synchronized void setWantsTraffic(boolean on) {
+        wantsTraffic = on;
+        link.transport().setOpen(on);
     }
 
-    /**
-     * Sets the addresses. Before {@link #open} this node answers no client, and sends packets on to
-     * the members.
-     */
+    /** Sets the addresses. Until {@link #open}, this node only forwards packets to the members. */
     public synchronized void claim() throws IOException {
-        taken = true;
+        claimed = true;
         dropped = false;
         balancer.claim();
         serving = true;
@@ -171,7 +150,7 @@ public final class FarmTraffic {
 
     private synchronized boolean openIfServing() {
         if (serving) {
-            share(true);
+            setWantsTraffic(true);
         }
         return serving;
     }
@@ -182,7 +161,7 @@ public final class FarmTraffic {
      */
     public void open() {
         if (setup.vip() == null || !setup.vip().scriptControl()) {
-            share(true);
+            setWantsTraffic(true);
         }
     }
 
@@ -190,56 +169,53 @@ public final class FarmTraffic {
      * Calls back when this node has its share of the traffic, after {@link #JOIN_MILLIS} at the
      * latest.
      */
-    public void joined(Runnable whenDone) {
+    public void whenJoined(Runnable whenDone) {
         await(new Wait(true, whenDone, Deadline.after(Duration.ofMillis(JOIN_MILLIS))));
     }
 
     private synchronized void await(Wait wait) {
         waits.add(wait);
-        ask(wait);
+        register(wait);
     }
 
-    private void ask(Wait wait) {
+    private void register(Wait wait) {
         Runnable once =
                 () -> {
                     if (waits.remove(wait)) {
                         wait.whenDone.run();
                     }
                 };
-        if (wait.forShare) {
-            balancer.joined(once, wait.end);
+        if (wait.forJoin) {
+            balancer.whenJoined(once, wait.deadline);
         } else {
-            balancer.drain(once, wait.end);
+            balancer.drain(once, wait.deadline);
         }
     }
 
     /**
-     * Gives this node's share back. New connections go to the others; existing ones go on here.
+     * Gives up this node's share. New connections go to other nodes, and existing ones continue.
      *
-     * @param whenDone is called when they are over, after {@link #DRAIN_MILLIS} at the latest
+     * @param whenDone called when they have ended, after {@link #DRAIN_MILLIS} at the latest
      */
     public void close(Runnable whenDone) {
-        share(false);
+        setWantsTraffic(false);
         await(new Wait(false, whenDone, Deadline.after(Duration.ofMillis(DRAIN_MILLIS))));
     }
 
-    /**
-     * Removes the addresses. With {@code tcpreset} the connections that are left are reset before.
-     */
+    /** Removes the addresses. With {@code tcpreset}, first resets the remaining connections. */
     public synchronized void drop() throws IOException {
         serving = false;
-        share(false);
+        setWantsTraffic(false);
         balancer.drop();
         grace = Deadline.after(Duration.ofMillis(GRACE_MILLIS));
         dropped = true;
     }
 
     /**
-     * Does {@code safekit vip groups} with its three words: {@code none} closes the traffic,
-     * anything else opens it.
+     * Executes {@code safekit vip groups}, which has three arguments: {@code none} as the first
+     * closes the traffic, and anything else opens it.
      *
-     * @param answer receives an empty text when that is in effect, or the reason why it is not
-     *     possible
+     * @param answer receives an empty text once the change is in effect, or an error message
      */
     public void setGroups(List<String> words, Consumer<String> answer) {
         List<Group> groups = setup.vip() == null ? List.of() : setup.vip().groups();
@@ -255,13 +231,13 @@ public final class FarmTraffic {
         } else if (words.getFirst().equals("none")) {
             close(() -> answer.accept(""));
         } else if (openIfServing()) {
-            joined(() -> answer.accept(""));
+            whenJoined(() -> answer.accept(""));
         } else {
             answer.accept("this node does not have the virtual addresses: the module is not UP");
         }
     }
 
-    /** Prints which node answers which clients, as the kernel has it: {@code safekit vip list}. */
+    /** Prints the bucket owners that are loaded in the kernel, for {@code safekit vip list}. */
     public String print() throws IOException {
         return balancer.print();
     }
@@ -280,17 +256,17 @@ public final class FarmTraffic {
             Deadline graceEnd;
             synchronized (this) {
                 ending = true;
-                if (taken && !dropped) {
+                if (claimed && !dropped) {
                     drop();
                 }
                 graceEnd = grace;
             }
             Interrupts.run(
                     () -> {
-                        if (balancer.forwards() && !graceEnd.hasPassed()) {
+                        if (balancer.isForwarding() && !graceEnd.hasPassed()) {
                             Poll.sleep(graceEnd.remaining());
                         }
-                        balancer.forget();
+                        balancer.removeRules();
                     });
         } finally {
             link.close();
@@ -299,8 +275,8 @@ public final class FarmTraffic {
     }
 
     /**
-     * Removes the rules that a dead module process left. Remove its addresses before, because
-     * without rules a node answers all clients.
+     * Removes the rules of a dead module process. Remove its addresses first, because a node
+     * without rules answers all clients.
      */
     public static void removeLeftovers(String module) throws IOException {
         if (Nft.installed()) {

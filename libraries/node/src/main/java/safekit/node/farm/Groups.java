@@ -10,8 +10,8 @@ import safekit.core.ha.farm.Preferences;
 import safekit.core.ha.farm.View;
 
 /**
- * Knows which node answers which clients in each load-balancing group, and reports that in the log
- * and the resources. Not thread-safe.
+ * Computes the bucket owners of each load-balancing group, and reports this node's shares in the
+ * log and as resources. Not thread-safe.
  */
 final class Groups {
     private final FarmSetup setup;
@@ -50,7 +50,7 @@ final class Groups {
         return preferences.stream().map(each -> each.owners(members)).toList();
     }
 
-    /** The owners before and after the change that this view is about, for each group. */
+    /** Each group's owners before and after the change that the view describes. */
     List<Maps.Owners> owners(View view) {
         return preferences.stream()
                 .map(

@@ -19,14 +19,11 @@ import safekit.linux.net.Interfaces;
 import safekit.linux.net.Nft;
 import safekit.linux.net.RuleChanges;
 
-/**
- * The rules of a farm in the kernel. This loads what has changed, and notices when others change
- * the rules. Not thread-safe.
- */
+/** Loads a farm's nftables rules incrementally, and detects external changes. Not thread-safe. */
 final class KernelRules {
     private final List<SharedNetwork> networks;
     private final Map<String, Loaded> loaded = new TreeMap<>();
-    private Wanted last = Wanted.NOTHING;
+    private Desired last = Desired.EMPTY;
     private int generation;
     private @Nullable RuleChanges changes;
 
@@ -37,17 +34,16 @@ final class KernelRules {
     /**
      * The rules that should be in effect.
      *
-     * @param owners which node answers which clients, for each group
-     * @param kept connections that stay with another node than the owner of their bucket
-     * @param neighbours interfaces of the nodes, for each network
+     * @param owners the bucket owners, for each group
+     * @param neighbours the interfaces of the nodes, for each network
      */
-    record Wanted(
+    record Desired(
             View.Stage stage,
             List<Maps.Owners> owners,
-            List<PinnedConnection> kept,
+            List<PinnedConnection> pinned,
             List<List<Neighbour>> neighbours) {
-        static final Wanted NOTHING =
-                new Wanted(View.Stage.SETTLED, List.of(), List.of(), List.of());
+        static final Desired EMPTY =
+                new Desired(View.Stage.SETTLED, List.of(), List.of(), List.of());
     }
 
     /**
@@ -59,17 +55,18 @@ final class KernelRules {
 
     /**
      * Loads these rules for all networks in one transaction. A network whose interface is missing
-     * is left out; {@link #damage} reports when the interface is back.
+     * is left out; {@link #findDrift} reports when the interface is back.
      *
      * @param reload whether to load everything, because the kernel may not have what was loaded
      *     before
      */
-    void apply(Wanted wanted, Interfaces interfaces, boolean reload) throws IOException {
+    void apply(Desired desired, Interfaces interfaces, boolean reload) throws IOException {
         var text = new StringBuilder();
         var next = new TreeMap<String, Loaded>();
-        boolean gathered = wanted.stage() != last.stage() && wanted.stage() == View.Stage.KEEPING;
-        for (int place = 0; place < networks.size(); place++) {
-            SharedNetwork network = networks.get(place);
+        boolean entersPinning =
+                desired.stage() != last.stage() && desired.stage() == View.Stage.PINNING;
+        for (int index = 0; index < networks.size(); index++) {
+            SharedNetwork network = networks.get(index);
             Interface link = network.link(interfaces);
             if (link == null || !link.ethernet()) {
                 continue;
@@ -78,43 +75,43 @@ final class KernelRules {
             boolean fresh = reload || !rules.equals(loaded.get(network.table()));
             next.put(network.table(), rules);
             if (fresh) {
-                text.append(Tables.replacing(rules.plan()));
+                text.append(Tables.replaceScript(rules.plan()));
             }
-            List<Neighbour> neighbours = wanted.neighbours().get(place);
-            if (fresh || !wanted.neighbours().equals(last.neighbours())) {
+            List<Neighbour> neighbours = desired.neighbours().get(index);
+            if (fresh || !desired.neighbours().equals(last.neighbours())) {
                 text.append(Maps.peers(rules.plan(), neighbours));
             }
-            if (fresh || !wanted.kept().equals(last.kept())) {
-                text.append(Maps.kept(rules.plan(), wanted.kept()));
+            if (fresh || !desired.pinned().equals(last.pinned())) {
+                text.append(Maps.pinned(rules.plan(), desired.pinned()));
             }
-            if (gathered) {
-                text.append(Maps.bound(rules.plan()));
+            if (entersPinning) {
+                text.append(Maps.clearReconnected(rules.plan()));
             }
-            text.append(Maps.owners(rules.plan(), wanted.stage(), wanted.owners()));
+            text.append(Maps.owners(rules.plan(), desired.stage(), desired.owners()));
         }
         if (!text.isEmpty()) {
-            // When others change rules at the same time, the number differs, and damage() checks.
-            generation = changes() + 1;
+            // A concurrent external change gives another generation, which findDrift() notices.
+            generation = readGeneration() + 1;
             Nft.load(text.toString());
         }
         loaded.clear();
         loaded.putAll(next);
-        last = wanted;
+        last = desired;
     }
 
-    /** Whether anybody has changed any rule on this machine. This takes some microseconds. */
-    boolean touched() throws IOException {
-        return !loaded.isEmpty() && changes() != generation;
+    /** Whether another program has changed any rule on this machine. Takes a few microseconds. */
+    boolean generationChanged() throws IOException {
+        return !loaded.isEmpty() && readGeneration() != generation;
     }
 
-    private int changes() throws IOException {
+    private int readGeneration() throws IOException {
         RuleChanges open = changes == null ? RuleChanges.open() : changes;
         changes = open;
         return open.count();
     }
 
-    /** What others have changed, in plain words; empty when all is well. */
-    String damage(Interfaces interfaces) throws IOException {
+    /** Describes an external change that requires a reload; empty if there is none. */
+    String findDrift(Interfaces interfaces) throws IOException {
         for (SharedNetwork network : networks) {
             Interface link = network.link(interfaces);
             Loaded rules = loaded.get(network.table());
@@ -127,26 +124,26 @@ final class KernelRules {
                 }
             }
         }
-        if (!touched()) {
+        if (!generationChanged()) {
             return "";
         }
-        int now = changes();
+        int current = readGeneration();
         for (Loaded rules : loaded.values()) {
-            if (!holds(rules.plan())) {
+            if (!isIntact(rules.plan())) {
                 return "another program removed or changed the rules of " + rules.plan().table();
             }
         }
-        generation = now;
+        generation = current;
         return "";
     }
 
-    private boolean holds(Plan plan) {
+    private boolean isIntact(Plan plan) {
         try {
             for (int group = 0; group < last.owners().size(); group++) {
                 int[] expected = FarmTables.numbers(last.owners().get(group).now());
-                boolean whole = last.stage() == View.Stage.SETTLED;
+                boolean settled = last.stage() == View.Stage.SETTLED;
                 int[] found = FarmTables.owners(plan.table(), group);
-                if (whole && !Arrays.equals(found, expected)) {
+                if (settled && !Arrays.equals(found, expected)) {
                     return false;
                 }
             }
@@ -156,7 +153,7 @@ final class KernelRules {
         }
     }
 
-    /** Prints which node answers which clients, as the kernel has it. */
+    /** Prints the bucket owners that are loaded in the kernel. */
     String print(List<Group> groups) throws IOException {
         var text = new StringBuilder();
         for (Loaded rules : loaded.values()) {
@@ -181,16 +178,16 @@ final class KernelRules {
     /** Removes all rules, also those of interfaces that are gone or have lost their addresses. */
     void remove() throws IOException {
         var text = new StringBuilder();
-        networks.forEach(network -> text.append(Tables.removing(network.table())));
+        networks.forEach(network -> text.append(Tables.removeScript(network.table())));
         loaded.clear();
-        last = Wanted.NOTHING;
+        last = Desired.EMPTY;
         if (!text.isEmpty()) {
             Nft.load(text.toString());
         }
         release();
     }
 
-    /** Stops looking for changes. The rules stay. */
+    /** Stops watching for changes, but leaves the rules in place. */
     void release() throws IOException {
         if (changes != null) {
             changes.close();

@@ -10,51 +10,44 @@ import safekit.core.ha.balance.PinnedConnection;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.wire.PinnedConnectionCodec;
-import safekit.core.protocol.wire.PinnedConnectionCodec.Ask;
+import safekit.core.protocol.wire.PinnedConnectionCodec.Message;
 import safekit.core.protocol.wire.PinnedConnectionCodec.Part;
-import safekit.core.protocol.wire.PinnedConnectionCodec.Said;
+import safekit.core.protocol.wire.PinnedConnectionCodec.Request;
 
 /**
- * Collects from the other nodes which connections they keep while buckets move. This node asks for
- * the parts until it has them all, so nothing is lost and no node is flooded. Not thread-safe.
+ * Collects the other nodes' pinned connections while buckets move. The receiver requests parts
+ * until it has them all, which provides both retransmission and flow control. Not thread-safe.
  */
 final class PinnedConnectionExchange {
-    /**
-     * So many parts may be on their way from one node, because they fit into the receive buffer of
-     * a socket.
-     */
+    /** The maximum number of parts in flight from one node; they fit into a socket buffer. */
     private static final int WINDOW = 32;
 
-    /** Sends a message to a node. */
     interface Sender {
-        void sendTo(int node, Said message);
+        void sendTo(int node, Message message);
     }
 
     private final Sender sender;
-    private final int timeoutTurns;
-    private final Map<Integer, Gathered> others = new TreeMap<>();
-    private List<Bytes> own = List.of();
+    private final int timeoutTicks;
+    private final Map<Integer, Transfer> transfers = new TreeMap<>();
+    private List<Bytes> ownParts = List.of();
     private long view;
-    private @Nullable Consumer<List<PinnedConnection>> whenAll;
+    private @Nullable Consumer<List<PinnedConnection>> onComplete;
 
     /**
-     * Asks nobody before {@link #begin}.
-     *
-     * @param timeoutTurns after so many turns without an answer a node is not waited for; it lives,
-     *     but only others hear it
+     * @param timeoutTicks when to give up on a live node that is not directly reachable
      */
-    PinnedConnectionExchange(Sender sender, int timeoutTurns) {
+    PinnedConnectionExchange(Sender sender, int timeoutTicks) {
         this.sender = sender;
-        this.timeoutTurns = timeoutTurns;
+        this.timeoutTicks = timeoutTicks;
     }
 
     /** What one node has sent so far. */
-    private static final class Gathered {
+    private static final class Transfer {
         private final List<PinnedConnection> connections = new ArrayList<>();
         private int next;
-        private int askedTo;
+        private int requestedUpTo;
         private int parts = 1;
-        private int silent;
+        private int idleTicks;
 
         boolean complete() {
             return next == parts;
@@ -62,92 +55,86 @@ final class PinnedConnectionExchange {
     }
 
     /**
-     * Begins to ask the other nodes which connections they keep in this view.
+     * Offers this node's connections for a view, and starts collecting those of the others.
      *
-     * @param connections those that this node keeps
-     * @param done receives the connections of the others when all living nodes that are heard have
-     *     sent them
+     * @param done receives them once every live node has answered or timed out
      */
     void begin(
             long newView,
             List<PinnedConnection> connections,
             Consumer<List<PinnedConnection>> done) {
         offer(newView, connections);
-        whenAll = done;
+        onComplete = done;
     }
 
-    /** Sets what this node keeps in this view, for nodes that ask. It asks nobody itself. */
+    /** Sets the connections with which this node answers requests for a view. */
     void offer(long newView, List<PinnedConnection> connections) {
         view = newView;
-        own = PinnedConnectionCodec.parts(connections);
-        others.clear();
-        whenAll = null;
+        ownParts = PinnedConnectionCodec.parts(connections);
+        transfers.clear();
+        onComplete = null;
     }
 
-    /**
-     * Asks silent nodes again.
-     *
-     * @param alive the other living nodes
-     */
-    void turn(List<Integer> alive) {
-        Consumer<List<PinnedConnection>> waiting = whenAll;
-        if (waiting == null) {
+    /** Repeats the outstanding requests to the other live nodes, or completes the collection. */
+    void onTick(List<Integer> alive) {
+        Consumer<List<PinnedConnection>> callback = onComplete;
+        if (callback == null) {
             return;
         }
-        others.keySet().retainAll(alive);
-        boolean all = true;
+        transfers.keySet().retainAll(alive);
+        boolean finished = true;
         for (int node : alive) {
-            Gathered gathered = others.computeIfAbsent(node, _ -> new Gathered());
-            if (!gathered.complete() && gathered.silent < timeoutTurns) {
-                gathered.silent++;
-                all = false;
-                ask(node, gathered);
+            Transfer transfer = transfers.computeIfAbsent(node, _ -> new Transfer());
+            if (!transfer.complete() && transfer.idleTicks < timeoutTicks) {
+                transfer.idleTicks++;
+                finished = false;
+                request(node, transfer);
             }
         }
-        if (all) {
-            whenAll = null;
+        if (finished) {
+            onComplete = null;
             var connections = new ArrayList<PinnedConnection>();
-            others.values().forEach(each -> connections.addAll(each.connections));
-            waiting.accept(connections);
+            transfers.values().forEach(each -> connections.addAll(each.connections));
+            callback.accept(connections);
         }
     }
 
-    /** Takes a question or an answer. */
-    void heard(int node, Said message) throws Refused {
+    void onMessage(int node, Message message) throws Refused {
         if (message.view() != view) {
             return;
         }
         switch (message) {
-            case Ask ask -> {
-                int end = Math.min(own.size(), ask.from() + Math.min(ask.count(), WINDOW));
-                for (int number = ask.from(); number < end; number++) {
-                    sender.sendTo(node, new Part(view, number, own.size(), own.get(number)));
+            case Request request -> {
+                int end =
+                        Math.min(
+                                ownParts.size(),
+                                request.from() + Math.min(request.count(), WINDOW));
+                for (int number = request.from(); number < end; number++) {
+                    sender.sendTo(
+                            node, new Part(view, number, ownParts.size(), ownParts.get(number)));
                 }
             }
-            case Part part -> heard(node, part);
+            case Part part -> onPart(node, part);
         }
     }
 
-    /**
-     * Takes a part of an answer. Parts must come in their order; after a lost one they are asked
-     * for again.
-     */
-    private void heard(int node, Part part) throws Refused {
-        Gathered gathered = others.get(node);
-        if (gathered == null || gathered.complete() || part.number() != gathered.next) {
+    /** Accepts parts only in order; after a loss, the rest are requested again. */
+    private void onPart(int node, Part part) throws Refused {
+        Transfer transfer = transfers.get(node);
+        if (transfer == null || transfer.complete() || part.number() != transfer.next) {
             return;
         }
-        gathered.connections.addAll(PinnedConnectionCodec.connections(part.content(), node));
-        gathered.parts = part.parts();
-        gathered.next++;
-        gathered.silent = 0;
-        if (!gathered.complete() && gathered.next == gathered.askedTo) {
-            ask(node, gathered);
+        transfer.connections.addAll(PinnedConnectionCodec.connections(part.content(), node));
+        transfer.parts = part.parts();
+        transfer.next++;
+        transfer.idleTicks = 0;
+        if (!transfer.complete() && transfer.next == transfer.requestedUpTo) {
+            request(node, transfer);
         }
     }
 
-    private void ask(int node, Gathered gathered) {
-        gathered.askedTo = gathered.next + WINDOW;
-        sender.sendTo(node, new Ask(view, gathered.next, WINDOW));
+    private void request(int node, Transfer transfer) {
+        transfer.requestedUpTo = transfer.next + WINDOW;
+        sender.sendTo(node, new Request(view, transfer.next, WINDOW));
     }
 }

@@ -11,10 +11,7 @@ import safekit.core.ha.balance.Plan;
 import safekit.core.ha.farm.Buckets;
 import safekit.core.ha.farm.View;
 
-/**
- * The connections that stay with their node although another one owns their bucket now. Not
- * thread-safe.
- */
+/** The connections that stay on their node although their bucket has moved. Not thread-safe. */
 final class PinnedConnections {
     private final SharedAddresses addresses;
     private final Groups groups;
@@ -27,7 +24,7 @@ final class PinnedConnections {
         this.addresses = addresses;
         this.groups = groups;
         this.self = self;
-        plans = networks.stream().map(SharedNetwork::anywhere).toList();
+        plans = networks.stream().map(SharedNetwork::loopbackPlan).toList();
     }
 
     /** The pinned connections of all nodes, each once. */
@@ -35,22 +32,21 @@ final class PinnedConnections {
         return all;
     }
 
-    /** The connections that stay with this node. */
     List<PinnedConnection> own() {
         return all.stream().filter(each -> each.node() == self).toList();
     }
 
-    /** Forgets the connections of all nodes but these, bit n = node n. */
-    void only(long alive) {
+    /** Bit n of {@code alive} is node n. */
+    void retainLiveNodes(long alive) {
         all = all.stream().filter(each -> ((alive >>> each.node()) & 1) != 0).toList();
     }
 
     /**
-     * Adds this node's connections. Part of a farm may have been cut off and had other owners
-     * meanwhile. Until the other nodes know, at least the node that has such a connection keeps it.
-     * When all nodes have agreed, connections of other nodes are not claimed again.
+     * Pins this node's connections locally. A partition may have used other owners, and this keeps
+     * its connections alive until the other nodes learn of them. In a settled view, connections
+     * that are pinned to other nodes are not reclaimed.
      */
-    void keepOwn(View view) throws IOException {
+    void pinOwnConnections(View view) throws IOException {
         boolean agreed = view.stage() == View.Stage.SETTLED;
         // The same as the members when nothing moves.
         List<Buckets> holding = groups.owners(view.before());
@@ -60,20 +56,20 @@ final class PinnedConnections {
             owners.add(new Maps.Owners(holding.get(group), winning.get(group)));
         }
         Claims claims = new Claims(plans, owners);
-        var together = new LinkedHashSet<>(all);
-        together.addAll(claims.of(addresses.connections(self), all));
-        all = claims.settled(together);
+        var combined = new LinkedHashSet<>(all);
+        combined.addAll(claims.of(addresses.connections(self), all));
+        all = claims.resolve(combined);
     }
 
-    /** The connections that this node reports to the others while traffic moves as in this view. */
+    /** The connections that this node reports to the others for this view. */
     List<PinnedConnection> claimed(View view) throws IOException {
         return new Claims(plans, groups.owners(view)).of(addresses.connections(self), all);
     }
 
     /** Replaces all connections by those that the nodes have exchanged. */
-    void gathered(View view, List<PinnedConnection> own, List<PinnedConnection> others) {
-        var together = new ArrayList<>(own);
-        together.addAll(others);
-        all = new Claims(plans, groups.owners(view)).settled(together);
+    void replaceAll(View view, List<PinnedConnection> own, List<PinnedConnection> others) {
+        var combined = new ArrayList<>(own);
+        combined.addAll(others);
+        all = new Claims(plans, groups.owners(view)).resolve(combined);
     }
 }

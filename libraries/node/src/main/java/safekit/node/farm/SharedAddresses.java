@@ -13,23 +13,18 @@ import safekit.linux.net.Interfaces;
 import safekit.linux.net.Promiscuous;
 import safekit.linux.net.TcpConnections;
 import safekit.linux.net.VirtualAddress;
-import safekit.node.farm.SharedNetwork.Placed;
+import safekit.node.farm.SharedNetwork.Vip;
 import safekit.node.socket.HostNames;
 
-/**
- * Sets and removes the virtual addresses of a farm on this node, and knows their connections. Not
- * thread-safe.
- */
+/** Sets and removes a farm's virtual IP addresses, and lists their connections. Not thread-safe. */
 final class SharedAddresses {
     private final List<SharedNetwork> networks;
     private final boolean reset;
-    private final Map<Integer, Promiscuous> listening = new TreeMap<>();
-    private volatile boolean heldBack;
+    private final Map<Integer, Promiscuous> promiscuous = new TreeMap<>();
+    private volatile boolean withdrawn;
 
     /**
-     * Sets nothing yet.
-     *
-     * @param reset whether connections are reset when an address is removed ({@code tcpreset})
+     * @param reset whether removing an address resets its connections ({@code tcpreset})
      */
     SharedAddresses(List<SharedNetwork> networks, boolean reset) {
         this.networks = networks;
@@ -38,7 +33,7 @@ final class SharedAddresses {
 
     /** Sets the missing addresses and returns them. Fails when an interface is missing. */
     List<InetAddress> set(Interfaces interfaces) throws IOException {
-        var set = new ArrayList<InetAddress>();
+        var added = new ArrayList<InetAddress>();
         for (SharedNetwork network : networks) {
             Interface link = network.link(interfaces);
             if (link == null) {
@@ -46,82 +41,85 @@ final class SharedAddresses {
                         "no interface of this node is in the network of "
                                 + network.addresses().getFirst().literal());
             }
-            if (!network.directed() && !listening.containsKey(link.index())) {
-                listening.put(link.index(), Promiscuous.open(link));
+            if (!network.directed() && !promiscuous.containsKey(link.index())) {
+                promiscuous.put(link.index(), Promiscuous.open(link));
             }
-            for (Placed placed : network.addresses()) {
-                if (SharedNetwork.on(link, placed).set()) {
-                    set.add(placed.address());
+            for (Vip entry : network.addresses()) {
+                if (SharedNetwork.onInterface(link, entry).set()) {
+                    added.add(entry.address());
                 }
             }
         }
-        heldBack = false;
-        return set;
+        withdrawn = false;
+        return added;
     }
 
-    /** The addresses that somebody removed from interfaces that are there. */
+    /** The addresses that are missing from existing interfaces. */
     List<InetAddress> missing(Interfaces interfaces) {
         var missing = new ArrayList<InetAddress>();
         for (SharedNetwork network : networks) {
             Interface link = network.link(interfaces);
-            for (Placed placed : network.addresses()) {
-                if (link != null && !link.has(placed.address())) {
-                    missing.add(placed.address());
+            for (Vip entry : network.addresses()) {
+                if (link != null && !link.has(entry.address())) {
+                    missing.add(entry.address());
                 }
             }
         }
         return missing;
     }
 
-    /** Ends the connections while clients can still hear that, then removes the addresses. */
+    /** Ends the connections while resets can still be sent, then removes the addresses. */
     void remove() throws IOException {
         boolean _ = remove(networks);
     }
 
     /**
-     * Keeps this node from answering clients of others while its rules are old. When other nodes
-     * answer in its place, this removes the addresses of {@code vmac_invisible}, because all nodes
-     * get their packets. Otherwise this node answers as well as it can.
+     * Keeps a node with outdated rules from answering other nodes' clients. If it has been
+     * replaced, removes the {@code vmac_invisible} addresses, whose packets reach all nodes.
+     * Otherwise restores them, so that the node serves on a best-effort basis.
      *
      * @return whether addresses were removed
      */
-    boolean holdBack(boolean replaced) throws IOException {
+    boolean withdrawIfReplaced(boolean replaced) throws IOException {
         if (replaced) {
             var invisible = networks.stream().filter(each -> !each.directed()).toList();
-            heldBack |= !invisible.isEmpty(); // Before the addresses go, so that no checker acts.
+            withdrawn |=
+                    !invisible.isEmpty(); // Set first, so that no checker reacts to the removal.
             return remove(invisible);
         }
-        if (heldBack) {
+        if (withdrawn) {
             List<InetAddress> _ = set(Interfaces.read());
         }
         return false;
     }
 
-    /** Whether addresses are missing because of {@link #holdBack}. Any thread may call it. */
-    boolean holdsBack() {
-        return heldBack;
+    /**
+     * Whether addresses are missing because of {@link #withdrawIfReplaced}. Any thread may call it.
+     */
+    boolean hasWithdrawnAddresses() {
+        return withdrawn;
     }
 
     private boolean remove(List<SharedNetwork> from) throws IOException {
         Interfaces interfaces = Interfaces.read();
-        boolean any = false;
-        for (Placed placed : addressesOf(from)) {
-            Interface owner = interfaces.owning(placed.address());
+        boolean removed = false;
+        for (Vip entry : addressesOf(from)) {
+            Interface owner = interfaces.owning(entry.address());
             if (owner != null) {
-                remove(owner, placed.address());
-                any = true;
+                remove(owner, entry.address());
+                removed = true;
             }
         }
         release();
-        return any;
+        return removed;
     }
 
-    /** Receives only packets for this node again. The addresses stay. */
+    /** Leaves promiscuous mode, but keeps the addresses. */
     void release() throws IOException {
-        for (Promiscuous each : listening.values()) {
+        for (Promiscuous each : promiscuous.values()) {
             each.close();
         }
-        listening.clear();
+        promiscuous.clear();
     }
 
     private void remove(Interface link, InetAddress address) throws IOException {
@@ -129,16 +127,15 @@ final class SharedAddresses {
             if (reset) {
                 TcpConnections.reset(address);
             }
-        } finally { // The address goes also when its clients cannot be notified.
+        } finally { // Remove the address even if the reset fails.
             VirtualAddress.removeFrom(link, address);
         }
     }
 
-    /** How many connections are not over. */
-    int unfinished() throws IOException {
+    int openConnections() throws IOException {
         int count = 0;
-        for (Placed placed : addressesOf(networks)) {
-            count += TcpConnections.unfinished(placed.address());
+        for (Vip entry : addressesOf(networks)) {
+            count += TcpConnections.unfinished(entry.address());
         }
         return count;
     }
@@ -147,35 +144,31 @@ final class SharedAddresses {
      * The number of connections in {@code connections.<addr>}, for each address with {@code
      * connections="on"}.
      */
-    Map<String, String> counted() throws IOException {
+    Map<String, String> connectionCounts() throws IOException {
         var counts = new TreeMap<String, String>();
-        for (Placed placed : addressesOf(networks)) {
-            if (placed.counted()) {
-                int count = TcpConnections.count(placed.address());
-                counts.put("connections." + placed.literal(), "" + count);
+        for (Vip entry : addressesOf(networks)) {
+            if (entry.counted()) {
+                int count = TcpConnections.count(entry.address());
+                counts.put("connections." + entry.literal(), "" + count);
             }
         }
         return counts;
     }
 
-    /**
-     * All connections of this node.
-     *
-     * @param self position of this node
-     */
+    /** All connections of this node, whose index is {@code self}. */
     List<PinnedConnection> connections(int self) throws IOException {
         var all = new ArrayList<PinnedConnection>();
-        for (Placed placed : addressesOf(networks)) {
-            for (TcpConnections.Flow flow : TcpConnections.list(placed.address())) {
+        for (Vip entry : addressesOf(networks)) {
+            for (TcpConnections.Flow flow : TcpConnections.list(entry.address())) {
                 IpAddress client = HostNames.literal(flow.client().getAddress());
                 int port = flow.client().getPort();
-                all.add(new PinnedConnection(placed.literal(), flow.port(), client, port, self));
+                all.add(new PinnedConnection(entry.literal(), flow.port(), client, port, self));
             }
         }
         return all;
     }
 
-    private static List<Placed> addressesOf(List<SharedNetwork> networks) {
+    private static List<Vip> addressesOf(List<SharedNetwork> networks) {
         return networks.stream().flatMap(each -> each.addresses().stream()).toList();
     }
 }

@@ -29,17 +29,17 @@ record SharedNetwork(
         String table,
         InterfaceConfig configured,
         AddressHolder.Virtual holder,
-        List<Placed> addresses,
+        List<Vip> addresses,
         VirtualIp vip,
         FarmSetup setup) {
 
     /**
-     * A virtual address.
+     * A virtual IP address.
      *
      * @param netmask configured length; -1 = that of the interface
      * @param counted whether a resource shows the number of its connections
      */
-    record Placed(InetAddress address, IpAddress literal, int netmask, boolean counted) {}
+    record Vip(InetAddress address, IpAddress literal, int netmask, boolean counted) {}
 
     /** All networks of a module, in the order of the configuration. */
     static List<SharedNetwork> of(FarmSetup setup) throws IOException {
@@ -52,8 +52,8 @@ record SharedNetwork(
             for (AddressHolder holder : each.holders()) {
                 if (holder instanceof AddressHolder.Virtual shared) {
                     String table = FarmTables.name(setup.module(), networks.size());
-                    List<Placed> placed = placed(shared, setup);
-                    networks.add(new SharedNetwork(table, each, shared, placed, vip, setup));
+                    List<Vip> entry = resolveAddresses(shared, setup);
+                    networks.add(new SharedNetwork(table, each, shared, entry, vip, setup));
                 }
             }
         }
@@ -65,9 +65,9 @@ record SharedNetwork(
         return networks;
     }
 
-    private static List<Placed> placed(AddressHolder.Virtual shared, FarmSetup setup)
+    private static List<Vip> resolveAddresses(AddressHolder.Virtual shared, FarmSetup setup)
             throws IOException {
-        var all = new ArrayList<Placed>();
+        var all = new ArrayList<Vip>();
         for (var virtual : shared.addresses()) {
             InetAddress address = setup.resolved().get(virtual.address().host());
             if (address == null) {
@@ -75,7 +75,7 @@ record SharedNetwork(
                         "the address of " + virtual.address().host() + " is not known");
             }
             all.add(
-                    new Placed(
+                    new Vip(
                             address,
                             HostNames.literal(address),
                             virtual.netmaskLength(),
@@ -98,28 +98,29 @@ record SharedNetwork(
     /** How the other nodes see this one on the network. */
     Neighbour own(@Nullable Interface link) {
         return link == null || !link.ethernet()
-                ? new Neighbour(setup.self(), Neighbour.NOWHERE, null, null)
+                ? new Neighbour(setup.self(), Neighbour.NO_MAC, null, null)
                 : new Neighbour(setup.self(), "" + link.mac(), own(link, false), own(link, true));
     }
 
     /**
      * This node's own IPv4 or IPv6 address on the interface, if possible in the network of the
-     * virtual addresses; null when there is none.
+     * virtual IP addresses; null when there is none.
      */
-    private @Nullable IpAddress own(Interface link, boolean six) {
+    private @Nullable IpAddress own(Interface link, boolean ipv6) {
         IpAddress found = null;
         for (InterfaceAddress each : link.addresses()) {
             IpAddress address = HostNames.literal(each.address());
-            // Before Linux 5.18 nobody can tell which program has set an IPv6 address.
+            // Before Linux 5.18, an IPv6 address does not record which program has set it.
             boolean virtual = each.ours() || setup.resolved().containsValue(each.address());
-            if (virtual || address.isSix() != six) {
+            if (virtual || address.isSix() != ipv6) {
                 continue;
             }
-            boolean near = addresses.stream().anyMatch(one -> each.sameNetwork(one.address()));
-            if (found == null || near) {
+            boolean sameSubnet =
+                    addresses.stream().anyMatch(one -> each.sameNetwork(one.address()));
+            if (found == null || sameSubnet) {
                 found = address;
             }
-            if (near) {
+            if (sameSubnet) {
                 return found;
             }
         }
@@ -128,7 +129,7 @@ record SharedNetwork(
 
     /** The rules for this network on this interface. */
     Plan plan(Interface link) {
-        List<IpAddress> shared = addresses.stream().map(Placed::literal).toList();
+        List<IpAddress> shared = addresses.stream().map(Vip::literal).toList();
         return new Plan(
                 table,
                 link.name(),
@@ -143,7 +144,7 @@ record SharedNetwork(
     }
 
     /** The same rules on the loopback interface, for work that does not depend on the real one. */
-    Plan anywhere() {
+    Plan loopbackPlan() {
         MacAddress any = new MacAddress(1);
         return plan(new Interface("lo", 1, any, true, true, List.of()));
     }
@@ -169,11 +170,11 @@ record SharedNetwork(
     }
 
     private boolean appliesTo(Group.Rule rule, IpAddress address) {
-        String meant = rule.virtualAddress();
-        InetAddress named = setup.resolved().get(meant);
-        return meant.equals(Group.Rule.ANY_ADDRESS)
+        String target = rule.virtualAddress();
+        InetAddress named = setup.resolved().get(target);
+        return target.equals(Group.Rule.ANY_ADDRESS)
                 || address.equals(
-                        named == null ? IpAddress.parse(meant) : HostNames.literal(named));
+                        named == null ? IpAddress.parse(target) : HostNames.literal(named));
     }
 
     /** The virtual MAC address: as configured, else 5a:fe and the end of the first address. */
@@ -185,10 +186,8 @@ record SharedNetwork(
         return new MacAddress(0x5AFE_0000_0000L | end).toString();
     }
 
-    /** How this address is set on the interface. */
-    static VirtualAddress on(Interface link, Placed placed) {
-        int prefix =
-                placed.netmask() > 0 ? placed.netmask() : link.prefixLengthFor(placed.address());
-        return new VirtualAddress(link.name(), placed.address(), prefix, false);
+    static VirtualAddress onInterface(Interface link, Vip entry) {
+        int prefix = entry.netmask() > 0 ? entry.netmask() : link.prefixLengthFor(entry.address());
+        return new VirtualAddress(link.name(), entry.address(), prefix, false);
     }
 }

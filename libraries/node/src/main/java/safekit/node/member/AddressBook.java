@@ -4,45 +4,39 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/**
- * The known addresses of the members. An address that was found once stays known when the name
- * server fails later. Thread-safe.
- */
+/** Caches the members' addresses, so that they survive a DNS failure. Thread-safe. */
 public final class AddressBook {
     private final Lookup lookup;
     private volatile List<LanRoutes> known = List.of();
     private boolean complete;
 
-    /** Finds the addresses of all members. */
     @FunctionalInterface
     public interface Lookup {
         /**
-         * Looks up all names, which may take seconds.
+         * Resolves the names of all members, which may take seconds.
          *
-         * @param missing receives the members without an address, in words for people
+         * @param missing receives a description of each member without an address
          */
-        List<LanRoutes> now(Collection<String> missing);
+        List<LanRoutes> resolveAll(Collection<String> missing);
     }
 
-    /** Is empty before {@link #resolve}. */
     public AddressBook(Lookup lookup) {
         this.lookup = lookup;
     }
 
     /**
-     * Looks up the names, which may take seconds, unless all are known. Returns the members that
-     * are missing.
+     * Resolves the names unless all are known, which may take seconds. Returns those that failed.
      */
     public synchronized List<String> resolve() {
         var missing = new ArrayList<String>();
         if (!complete) {
-            known = LanRoutes.together(known, lookup.now(missing));
+            known = LanRoutes.merge(known, lookup.resolveAll(missing));
             complete = missing.isEmpty();
         }
         return missing;
     }
 
-    /** The known addresses. Does not wait for a {@link #resolve} that is under way. */
+    /** Does not wait for a running {@link #resolve}. */
     public List<LanRoutes> known() {
         return known;
     }

@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import safekit.linux.concurrent.Threads;
 
 /**
- * Looks each second for members that are not in an {@link AddressBook} yet, because the network or
- * its name server may start later than this node. Meanwhile the node speaks with the known members.
- * Any thread may call the methods; they return at once.
+ * Retries the unresolved names of an {@link AddressBook} every second until all are known, because
+ * the network or DNS may come up after this node. Meanwhile the node communicates with the known
+ * members. Thread-safe and non-blocking.
  */
 public final class AddressSearch {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
@@ -18,31 +18,24 @@ public final class AddressSearch {
     private static final System.Logger LOG = System.getLogger(AddressSearch.class.getName());
 
     private final AddressBook book;
-    private final Consumer<List<LanRoutes>> found;
+    private final Consumer<List<LanRoutes>> onResolved;
     private final Thread thread;
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /**
-     * Resolves nothing before {@link #start}.
-     *
-     * @param name of the thread
-     * @param found receives the known addresses whenever there are more than before, by that thread
+     * @param onResolved receives all known addresses after each change, on the search thread
      */
-    public AddressSearch(String name, AddressBook book, Consumer<List<LanRoutes>> found) {
+    public AddressSearch(
+            String threadName, AddressBook book, Consumer<List<LanRoutes>> onResolved) {
         this.book = book;
-        this.found = found;
-        thread = Threads.unstarted(name, this::search);
+        this.onResolved = onResolved;
+        thread = Threads.unstarted(threadName, this::search);
     }
 
-    /**
-     * Begins to look for the members that are not known yet. The search ends when all members are
-     * known.
-     */
     public void start() {
         thread.start();
     }
 
-    /** Ends the search. */
     public void close() {
         closed.countDown();
     }
@@ -54,14 +47,14 @@ public final class AddressSearch {
             List<LanRoutes> known = book.known();
             if (!known.equals(reported)) {
                 reported = known;
-                found.accept(known);
+                onResolved.accept(known);
             }
             if (missing.isEmpty()) {
                 return;
             }
             if (first) {
-                String who = String.join(", ", missing);
-                LOG.log(System.Logger.Level.ERROR, "not resolved yet: {0}", who);
+                String names = String.join(", ", missing);
+                LOG.log(System.Logger.Level.ERROR, "not resolved yet: {0}", names);
             }
             boolean _ = closed.await(RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }

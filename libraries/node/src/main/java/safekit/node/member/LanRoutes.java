@@ -39,12 +39,10 @@ public record LanRoutes(
     }
 
     /**
-     * Finds the addresses on those networks that this node is on. Names are looked up, which may
-     * take seconds. A peer is left out when it has no address of the same family as this node's,
-     * and a network is left out when this node has no address on it.
+     * Resolves the addresses on this node's lans, which may take seconds. Omits peers without an
+     * address of this node's family, and lans on which this node has no address.
      *
-     * @param missing receives what was left out or has only a last known address, in words for
-     *     people
+     * @param missing receives a description of what was omitted or has only a last known address
      */
     public static List<LanRoutes> of(
             ClusterConfig cluster,
@@ -72,18 +70,15 @@ public record LanRoutes(
         return all;
     }
 
-    /**
-     * Joins the addresses that were found before with those found now. The new ones count where
-     * they differ.
-     */
-    static List<LanRoutes> together(List<LanRoutes> before, List<LanRoutes> now) {
+    /** The latest addresses take precedence. */
+    static List<LanRoutes> merge(List<LanRoutes> previous, List<LanRoutes> latest) {
         var lans = new TreeMap<Integer, LanRoutes>();
-        before.forEach(lan -> lans.put(lan.number, lan));
-        now.forEach(lan -> lans.merge(lan.number, lan, LanRoutes::with));
+        previous.forEach(lan -> lans.put(lan.number, lan));
+        latest.forEach(lan -> lans.merge(lan.number, lan, LanRoutes::mergedWith));
         return List.copyOf(lans.values());
     }
 
-    private LanRoutes with(LanRoutes newer) {
+    private LanRoutes mergedWith(LanRoutes newer) {
         var both = new TreeMap<>(peers);
         both.putAll(newer.peers);
         return new LanRoutes(number, newer.local, both);
@@ -107,7 +102,7 @@ public record LanRoutes(
         return peers;
     }
 
-    /** The name may have another address by the time it resolves, so the search has to go on. */
+    /** Keeps the search running, because the name may resolve to a different address later. */
     private static void noteFallback(HostAddress host, Collection<String> missing) {
         if (HostNames.isUnresolved(host)) {
             missing.add(host.host() + ": its last known address is used");

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import safekit.node.socket.LanSocket;
 
-/** A network and the nodes that were heard on it. Not thread-safe. */
+/** The socket of one lan, and when each node's last message arrived on it. Not thread-safe. */
 final class MemberLan {
     final LanRoutes routes;
     final LanSocket socket;
-    private final Map<Integer, Long> heardAt = new TreeMap<>();
+    private final Map<Integer, Long> lastReceivedAt = new TreeMap<>();
 
     private MemberLan(LanRoutes routes, LanSocket socket) {
         this.routes = routes;
@@ -44,15 +44,13 @@ final class MemberLan {
         }
     }
 
-    /** Notes that this node was heard on this network. */
-    void heard(int node) {
-        heardAt.put(node, System.nanoTime());
+    void markReceived(int node) {
+        lastReceivedAt.put(node, System.nanoTime());
     }
 
-    /** Whether any node was heard on this network within this time. */
-    boolean heardWithin(long nanos) {
+    boolean receivedWithin(long nanos) {
         long now = System.nanoTime();
-        for (long at : heardAt.values()) {
+        for (long at : lastReceivedAt.values()) {
             if (now - at < nanos) {
                 return true;
             }
@@ -60,15 +58,15 @@ final class MemberLan {
         return false;
     }
 
-    /** Reports each address once that was last heard before this time. */
-    void reportSilent(long before, MembershipTransport.Listener listener) {
-        for (var entries = heardAt.entrySet().iterator(); entries.hasNext(); ) {
-            Map.Entry<Integer, Long> heard = entries.next();
-            if (heard.getValue() - before < 0) {
-                InetSocketAddress peer = routes.peers().get(heard.getKey());
+    /** Reports, once, each peer whose last message is older than the cutoff. */
+    void reportLostPeers(long cutoff, MembershipTransport.Listener listener) {
+        for (var entries = lastReceivedAt.entrySet().iterator(); entries.hasNext(); ) {
+            Map.Entry<Integer, Long> entry = entries.next();
+            if (entry.getValue() - cutoff < 0) {
+                InetSocketAddress peer = routes.peers().get(entry.getKey());
                 entries.remove();
                 if (peer != null) {
-                    listener.lostPeer(peer.getAddress().getHostAddress());
+                    listener.onPeerLost(peer.getAddress().getHostAddress());
                 }
             }
         }

@@ -34,29 +34,26 @@ import safekit.linux.concurrent.Interrupts;
 import safekit.linux.concurrent.Threads;
 
 /**
- * Exchanges messages with the other members of a farm or of the cluster. One thread has the {@link
- * Membership}, which decides who is a member, and a socket on each network. Any thread may call the
- * methods, which return at once, unless their comments say otherwise.
+ * Runs the {@link Membership} protocol of a farm or of the cluster, on one thread with a UDP socket
+ * for each lan. Methods are thread-safe and non-blocking unless noted otherwise.
  */
 public final class MembershipTransport {
     private static final long ADDRESS_CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int MAX_BATCH = 256;
 
     /**
-     * By so many bits the incarnation is shifted, so that each start of a node gets numbers of its
-     * own for its lives in the membership. Incarnations are 2^16 apart, so the numbers of two
-     * starts are 2^26 apart. A later start has greater numbers than all before, even when the clock
-     * was set back. So nobody can take part with recorded messages of an earlier start.
+     * The initial heartbeat counter is the incarnation shifted by this many bits. Incarnations are
+     * 2^16 apart, so the counters of two starts are 2^26 apart. They increase even if the clock is
+     * set back, so messages recorded during an earlier run cannot be replayed.
      */
-    private static final int LIVES = 10;
+    private static final int INCARNATION_SHIFT = 10;
 
     /**
-     * What identifies this node to the others.
+     * Identifies this node to the others.
      *
-     * @param identity the header of each message must agree with it
-     * @param key null when messages are not encrypted
-     * @param incarnation of this conversation; grows from one to the next on this node
-     * @param membership times and numbers of the membership
+     * @param identity what the header of each message must match
+     * @param key null if messages are not encrypted
+     * @param incarnation increases with each transport that this node creates
      */
     public record Setup(
             Identity identity,
@@ -69,111 +66,100 @@ public final class MembershipTransport {
         }
     }
 
-    /**
-     * Receives the views and messages of the members, on the transport's thread. Its methods must
-     * return at once.
-     */
+    /** Called on the transport's thread. The methods must not block. */
     public interface Listener {
         /**
-         * The members agreed on this view. The listener puts it into effect and then calls {@link
-         * MembershipTransport#installed}.
+         * Puts a new view into effect, then calls {@link MembershipTransport#installed}.
          *
-         * @param alive the living nodes, bit n = node n
+         * @param alive the live nodes, bit n = node n
          */
         void install(View view, long alive);
 
-        /**
-         * A pulse arrived from the node with this number; {@code interfaces} are its interfaces on
-         * the networks of virtual addresses.
-         */
-        void heard(int node, List<Neighbour> interfaces);
+        /** {@code interfaces} are the sender's, on the networks of the virtual IP addresses. */
+        void onPulse(int node, List<Neighbour> interfaces);
 
-        /**
-         * A message arrived of the kind that the members exchange beside their pulses. When the
-         * listener throws {@link Refused}, the message is counted as refused.
-         */
-        void heard(Envelope message) throws Refused;
+        /** Receives a message other than a pulse. Throwing counts it as refused. */
+        void onMessage(Envelope message) throws Refused;
 
-        /** Called about twice in each pulse. */
-        void turn(long alive);
+        /** Called about twice per pulse. */
+        void onTick(long alive);
 
-        /** The node with this number was silent for too long on all networks. */
-        default void lostNode(int node) {}
+        /** A node has timed out on all lans. */
+        default void onNodeLost(int node) {}
 
-        /** A node was silent for too long on one network, where it has this address. */
-        default void lostPeer(String address) {}
+        /** A node has timed out on the lan where it has this address. */
+        default void onPeerLost(String address) {}
 
-        /** A datagram was refused. */
-        default void refused(InetAddress from, Refusal refusal) {}
+        default void onRefused(InetAddress from, Refusal refusal) {}
     }
 
-    /** Writes a datagram at the buffer's position. Its number was never used before. */
+    /** Writes a datagram at the buffer's position, with a sequence number that is never reused. */
     @FunctionalInterface
     public interface Datagram {
-        /** Writes the datagram for this network. */
         void write(ByteBuffer out, int lan, long sequence, Seals seals);
     }
 
     private final Setup setup;
-    private final Kind other;
+    private final Kind extraKind;
     private final Listener listener;
-    private final Seals writing;
-    private final Seals reading;
+    private final Seals sendSeals;
+    private final Seals receiveSeals;
     private final Selector selector;
     private final Thread thread;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final AtomicLong drops = new AtomicLong();
+    private final AtomicLong refusedCount = new AtomicLong();
     private final ByteBuffer out =
             ByteBuffer.allocate(2 * Envelope.DATAGRAM_MAX).order(ByteOrder.LITTLE_ENDIAN);
     private final Map<Integer, ReplayWindow> windows = new HashMap<>();
-    private final @Nullable MemberLan[] heardOn;
+    private final @Nullable MemberLan[] lastLanOfNode;
     private List<MemberLan> lans = List.of();
-    private final Membership machine;
+    private final Membership membership;
     private List<Neighbour> interfaces = List.of();
     private long sequence;
     private long alive;
-    private long checkAt;
-    private long turnAt;
+    private long nextAddressCheckAt;
+    private long nextTickAt;
     private volatile boolean closed;
 
     /**
      * Sends nothing before {@link #start}.
      *
-     * @param name of the thread
-     * @param other the kind of messages that the members exchange beside their pulses
+     * @param extraKind the kind of messages that the members exchange besides pulses
      */
-    public MembershipTransport(String name, Setup setup, Kind other, Listener listener)
+    public MembershipTransport(String threadName, Setup setup, Kind extraKind, Listener listener)
             throws IOException {
         this.setup = setup;
-        this.other = other;
+        this.extraKind = extraKind;
         this.listener = listener;
-        writing = setup.seals();
-        reading = setup.seals();
-        heardOn = new MemberLan[setup.identity().nodes()];
-        machine =
-                new Membership(setup.membership(), setup.incarnation() << LIVES, System.nanoTime());
+        sendSeals = setup.seals();
+        receiveSeals = setup.seals();
+        lastLanOfNode = new MemberLan[setup.identity().nodes()];
+        membership =
+                new Membership(
+                        setup.membership(),
+                        setup.incarnation() << INCARNATION_SHIFT,
+                        System.nanoTime());
         selector = Selector.open();
-        thread = Threads.unstarted(name, this::run);
+        thread = Threads.unstarted(threadName, this::run);
     }
 
-    /** Begins to send, as soon as there are {@link #routes}. */
+    /** Starts the thread, which sends nothing before {@link #setRoutes}. */
     public void start() {
         thread.start();
     }
 
-    /** Replaces the addresses of the other members. */
-    public void routes(List<LanRoutes> next) {
+    public void setRoutes(List<LanRoutes> next) {
         post(
                 () -> {
                     lans.forEach(lan -> lan.socket.close());
                     lans = MemberLan.of(next);
-                    Arrays.fill(heardOn, null);
-                    checkAt = System.nanoTime();
+                    Arrays.fill(lastLanOfNode, null);
+                    nextAddressCheckAt = System.nanoTime();
                 });
     }
 
-    /** Whether this node wants to be a member. */
-    public void open(boolean on) {
+    /** Sets whether this node wants to be a member. */
+    public void setOpen(boolean on) {
         post(() -> step(new Membership.Event.Open(on)));
     }
 
@@ -182,14 +168,14 @@ public final class MembershipTransport {
         post(() -> step(new Membership.Event.Installed(view.number())));
     }
 
-    /** Sends the other members the interfaces of this node on the networks of virtual addresses. */
+    /** Sets the interfaces that this node reports in its pulses. */
     public void advertise(List<Neighbour> own) {
         post(() -> interfaces = List.copyOf(own));
     }
 
     /** How many datagrams were refused. */
     public long refused() {
-        return drops.get();
+        return refusedCount.get();
     }
 
     /** Runs a task on the transport's thread. */
@@ -198,7 +184,7 @@ public final class MembershipTransport {
         selector.wakeup();
     }
 
-    /** Stops sending and frees the ports. Waits until that is done. */
+    /** Stops sending, and blocks until the ports are released. */
     public void close() {
         closed = true;
         selector.wakeup();
@@ -208,8 +194,8 @@ public final class MembershipTransport {
     // ---- the thread
 
     private void run() {
-        turnAt = System.nanoTime();
-        checkAt = turnAt;
+        nextTickAt = System.nanoTime();
+        nextAddressCheckAt = nextTickAt;
         try (selector) {
             while (!closed) {
                 runOnce();
@@ -220,20 +206,20 @@ public final class MembershipTransport {
         }
     }
 
-    /** A method of its own, because Java would interpret the body of the loop for a long time. */
+    /** A separate method, so that the JIT compiles the loop body early. */
     private void runOnce() throws IOException {
-        long half = setup.membership().pulseNanos() / 2;
+        long halfPulse = setup.membership().pulseNanos() / 2;
         long now = System.nanoTime();
-        if (now - checkAt >= 0) {
-            checkAt = now + ADDRESS_CHECK_NANOS;
-            refreshSilentSockets();
+        if (now - nextAddressCheckAt >= 0) {
+            nextAddressCheckAt = now + ADDRESS_CHECK_NANOS;
+            refreshIdleSockets();
         }
-        // A thread that is awake because a pulse arrived sends its own one, too.
-        if (turnAt - now <= half / 2) {
-            turnAt = now + half;
-            turn(now);
+        // Tick early if the thread is awake anyway, which saves a wakeup.
+        if (nextTickAt - now <= halfPulse / 2) {
+            nextTickAt = now + halfPulse;
+            tick(now);
         }
-        long wait = TimeUnit.NANOSECONDS.toMillis(turnAt - System.nanoTime());
+        long wait = TimeUnit.NANOSECONDS.toMillis(nextTickAt - System.nanoTime());
         selector.select(Math.max(1, wait));
         if (!selector.selectedKeys().isEmpty()) {
             receive();
@@ -244,38 +230,38 @@ public final class MembershipTransport {
     }
 
     /** A socket that has just received a message is open, and its address needs no check. */
-    private void refreshSilentSockets() throws IOException {
+    private void refreshIdleSockets() throws IOException {
         for (MemberLan lan : lans) {
-            if (!lan.heardWithin(ADDRESS_CHECK_NANOS)) {
+            if (!lan.receivedWithin(ADDRESS_CHECK_NANOS)) {
                 selector.selectNow(); // The ports of closed sockets are free only after this.
                 lan.socket.refresh(selector, lan);
             }
         }
     }
 
-    private void turn(long now) {
-        step(new Membership.Event.Turn(now));
-        long lost = alive & ~machine.alive();
-        alive = machine.alive();
-        for (int node = 0; node < heardOn.length; node++) {
+    private void tick(long now) {
+        step(new Membership.Event.Tick(now));
+        long lost = alive & ~membership.alive();
+        alive = membership.alive();
+        for (int node = 0; node < lastLanOfNode.length; node++) {
             if (((lost >>> node) & 1) != 0) {
-                listener.lostNode(node);
+                listener.onNodeLost(node);
             }
         }
-        listener.turn(alive);
+        listener.onTick(alive);
         Membership.Settings settings = setup.membership();
-        long timeout = settings.followerLost() * settings.pulseNanos();
+        long timeout = settings.followerMisses() * settings.pulseNanos();
         for (MemberLan lan : lans) {
-            lan.reportSilent(now - timeout, listener);
+            lan.reportLostPeers(now - timeout, listener);
         }
     }
 
     private void step(Membership.Event event) {
-        for (Membership.Effect effect : machine.step(event)) {
+        for (Membership.Effect effect : membership.step(event)) {
             switch (effect) {
                 case Membership.Effect.Send(Pulse pulse) -> send(pulse);
                 case Membership.Effect.Install(View view) ->
-                        listener.install(view, machine.alive());
+                        listener.install(view, membership.alive());
             }
         }
     }
@@ -283,7 +269,7 @@ public final class MembershipTransport {
     // ---- sending
 
     private void send(Pulse pulse) {
-        var payload = new PulseCodec.Told(pulse, interfaces);
+        var payload = new PulseCodec.Payload(pulse, interfaces);
         long incarnation = setup.incarnation();
         transmit(
                 (to, lan, number, seals) ->
@@ -299,12 +285,9 @@ public final class MembershipTransport {
         }
     }
 
-    /**
-     * Sends the message to one node, on the network where that was heard last. Only the transport's
-     * thread may call it.
-     */
+    /** Sends on the lan of the node's last message. Only for the transport's thread. */
     public void transmit(int node, Datagram datagram) {
-        MemberLan lan = heardOn[node];
+        MemberLan lan = lastLanOfNode[node];
         if (lan != null) {
             write(lan, datagram);
             lan.send(out, node);
@@ -312,13 +295,13 @@ public final class MembershipTransport {
     }
 
     private void write(MemberLan lan, Datagram datagram) {
-        datagram.write(out.clear(), lan.routes.number(), ++sequence, writing);
+        datagram.write(out.clear(), lan.routes.number(), ++sequence, sendSeals);
         out.flip();
     }
 
-    /** What is known about the members now. Only the transport's thread may call it. */
+    /** Only for the transport's thread. */
     public Membership membership() {
-        return machine;
+        return membership;
     }
 
     // ---- receiving
@@ -326,46 +309,48 @@ public final class MembershipTransport {
     private void receive() throws IOException {
         for (SelectionKey key : selector.selectedKeys()) {
             var lan = (MemberLan) key.attachment();
-            lan.socket.receive(MAX_BATCH, in -> open(lan, in));
+            lan.socket.receive(MAX_BATCH, in -> decode(lan, in));
         }
         selector.selectedKeys().clear();
     }
 
-    private void open(MemberLan lan, ByteBuffer in) {
+    private void decode(MemberLan lan, ByteBuffer in) {
         try {
-            Kind kind = Envelope.kind(in) == other ? other : Kind.MEMBERSHIP;
-            Envelope message = Envelope.open(in, setup.identity(), kind, reading);
-            if (kind == other) {
+            Kind kind = Envelope.kind(in) == extraKind ? extraKind : Kind.MEMBERSHIP;
+            Envelope message = Envelope.open(in, setup.identity(), kind, receiveSeals);
+            if (kind == extraKind) {
                 accept(lan, message.header());
-                listener.heard(message);
+                listener.onMessage(message);
                 return;
             }
-            PulseCodec.Told payload = PulseCodec.read(message, setup.identity());
+            PulseCodec.Payload payload = PulseCodec.read(message, setup.identity());
             accept(lan, message.header());
-            listener.heard(message.header().node(), payload.interfaces());
-            step(new Membership.Event.Heard(payload.pulse()));
+            listener.onPulse(message.header().node(), payload.interfaces());
+            step(new Membership.Event.PulseReceived(payload.pulse()));
         } catch (Refused refused) {
-            drops.incrementAndGet();
+            refusedCount.incrementAndGet();
             InetAddress from = lan.socket.sender();
             if (from != null) {
-                listener.refused(from, refused.refusal());
+                listener.onRefused(from, refused.refusal());
             }
         }
     }
 
-    /** Refuses a message that was received before, on whichever network it comes again. */
+    /** Refuses a replayed message, even if it arrives on a different lan. */
     private void accept(MemberLan receiver, Header header) throws Refused {
         // Each combination of node (16 bits), channel (8 bits) and kind has its own window.
-        int series =
-                (header.node() << 9) | (header.channel() << 1) | (header.kind() == other ? 1 : 0);
-        windows.computeIfAbsent(series, _ -> new ReplayWindow()).accept(header);
+        int windowKey =
+                (header.node() << 9)
+                        | (header.channel() << 1)
+                        | (header.kind() == extraKind ? 1 : 0);
+        windows.computeIfAbsent(windowKey, _ -> new ReplayWindow()).accept(header);
         MemberLan lan = receiver;
         for (MemberLan each : lans) {
             if (each.socket == receiver.socket && each.routes.number() == header.channel()) {
                 lan = each;
             }
         }
-        heardOn[header.node()] = lan;
-        lan.heard(header.node());
+        lastLanOfNode[header.node()] = lan;
+        lan.markReceived(header.node());
     }
 }

@@ -1,16 +1,10 @@
 /**
- * Exchanges messages between the members of a farm, or of the cluster
- * (docs/protocol/membership.md). What they say beside their pulses is up to {@code node.farm} and
- * {@code node.cluster}.
+ * Carries the messages between the members of a farm or of the cluster
+ * (docs/protocol/membership.md). The entry point is {@link
+ * safekit.node.member.MembershipTransport}; {@code node.farm} and {@code node.cluster} each add one
+ * kind of message to its pulses.
  *
- * <p>Invariants: sending never blocks; what is taken is authenticated, of this farm or cluster and
- * newer than what came before, for as long as the process lives; all else is dropped and counted.
- *
- * <ul>
- *   <li>{@link safekit.node.member.MembershipTransport}: the thread with the membership and the
- *       sockets
- *   <li>{@link safekit.node.member.LanRoutes}: the addresses of one lan
- *   <li>{@code MemberLan}: who is heard on it
- * </ul>
+ * <p>Sending never blocks. A message is accepted only if it is authenticated, belongs to this farm
+ * or cluster, and passes this process's replay check. All others are dropped and counted.
  */
 package safekit.node.member;

@@ -10,9 +10,8 @@ import safekit.linux.concurrent.Deadline;
 import safekit.node.web.ModuleStateProvider.PublicState;
 
 /**
- * Answers {@code /var/modules/AM/ready.txt}: 200 where the module serves its clients, 404
- * everywhere else. A header has a number that changes with each start of the application.
- * Thread-safe.
+ * The health check {@code /var/modules/AM/ready.txt}: 200 if the module is active and ready on this
+ * node, otherwise 404. A header changes with each start of the application. Thread-safe.
  */
 final class HealthProbe implements Page {
     static final String ROOT = "/var/modules/";
@@ -21,49 +20,50 @@ final class HealthProbe implements Page {
     /** How long a module's state is cached, however many clients ask. */
     private static final Duration MAX_AGE = Duration.ofMillis(100);
 
-    private final ModuleStateProvider sight;
-    private final Map<String, Seen> seen = new ConcurrentHashMap<>();
+    private final ModuleStateProvider states;
+    private final Map<String, CacheEntry> cache = new ConcurrentHashMap<>();
 
-    private record Seen(Deadline expiry, PublicState shown) {}
+    private record CacheEntry(Deadline expiry, PublicState status) {}
 
-    HealthProbe(ModuleStateProvider sight) {
-        this.sight = sight;
+    HealthProbe(ModuleStateProvider states) {
+        this.states = states;
     }
 
     @Override
-    public Answer answer(String path, String query) throws IOException {
-        boolean known = path.startsWith(ROOT) && path.endsWith(FILE);
+    public Response respond(String path, String query) throws IOException {
+        boolean matches = path.startsWith(ROOT) && path.endsWith(FILE);
         int end = path.length() - FILE.length();
-        PublicState shown =
-                known && end > ROOT.length() ? stateOf(path.substring(ROOT.length(), end)) : null;
-        return shown != null && isReady(shown)
-                ? Answer.plain(OK, "OK")
-                        .with(PublicPages.START_EPOCH, Long.toString(shown.startEpoch()))
-                : Answer.plain(NOT_FOUND, "NOT FOUND");
+        PublicState status =
+                matches && end > ROOT.length() ? stateOf(path.substring(ROOT.length(), end)) : null;
+        return status != null && isReady(status)
+                ? Response.plain(OK, "OK")
+                        .with(PublicPages.START_EPOCH, Long.toString(status.startEpoch()))
+                : Response.plain(NOT_FOUND, "NOT FOUND");
     }
 
     boolean ready(String module) throws IOException {
-        PublicState shown = stateOf(module);
-        return shown != null && isReady(shown);
+        PublicState status = stateOf(module);
+        return status != null && isReady(status);
     }
 
     private @Nullable PublicState stateOf(String module) throws IOException {
-        Seen last = seen.get(module);
-        if (last != null && !last.expiry.hasPassed()) {
-            return last.shown;
+        CacheEntry cached = cache.get(module);
+        if (cached != null && !cached.expiry.hasPassed()) {
+            return cached.status;
         }
-        PublicState shown = sight.publicState(module);
-        if (shown == null) { // Names that a client invents are not kept.
-            seen.remove(module);
+        PublicState status = states.publicState(module);
+        if (status
+                == null) { // Do not cache unknown names, which clients could use to fill the map.
+            cache.remove(module);
         } else {
-            seen.put(module, new Seen(Deadline.after(MAX_AGE), shown));
+            cache.put(module, new CacheEntry(Deadline.after(MAX_AGE), status));
         }
-        return shown;
+        return status;
     }
 
-    private static boolean isReady(PublicState shown) {
-        return shown.state().state().serves()
-                && shown.state().substate() == Substate.Ready
-                && !shown.failing();
+    private static boolean isReady(PublicState status) {
+        return status.state().state().serves()
+                && status.state().substate() == Substate.Ready
+                && !status.failing();
     }
 }

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 import safekit.linux.concurrent.Interrupts;
 
 /**
- * Passes plain HTTP requests to the web service's loopback port, and streams the responses back. It
- * holds one buffer per request, and takes only a part of the server's connections, so that the
- * health probe always finds one. Thread-safe.
+ * Forwards plain HTTP requests to the web service's loopback port and streams the responses back,
+ * with one buffer per request. It limits its connections so that some remain for the health check.
+ * Thread-safe.
  */
 final class HttpRelay implements AutoCloseable {
     static final int MAX_REQUESTS = 100;
@@ -37,8 +37,8 @@ final class HttpRelay implements AutoCloseable {
     private static final int BUFFER_BYTES = 8192;
     private static final Set<Integer> WITHOUT_BODY = Set.of(204, 304);
 
-    /** Headers that describe one connection, or that only the relay may set. */
-    private static final Set<String> NOT_PASSED =
+    /** Hop-by-hop headers, and those that only the relay may set. */
+    private static final Set<String> NOT_FORWARDED =
             Set.of(
                     "connection",
                     "content-length",
@@ -73,12 +73,12 @@ final class HttpRelay implements AutoCloseable {
     }
 
     /** Returns null when the exchange has been answered, and otherwise the reason why not. */
-    @Nullable WebRoute pass(HttpExchange exchange, WebRoute.Relay target) throws IOException {
+    @Nullable WebRoute forward(HttpExchange exchange, WebRoute.Relay target) throws IOException {
         HttpRequest request;
         try {
             request = request(exchange, target);
         } catch (IllegalArgumentException invalid) {
-            Page.Answer.plain(Page.BAD_REQUEST, "The request has an invalid method or header.\n")
+            Page.Response.plain(Page.BAD_REQUEST, "The request has an invalid method or header.\n")
                     .send(exchange);
             return null;
         }
@@ -104,7 +104,7 @@ final class HttpRelay implements AutoCloseable {
                 HttpRequest.newBuilder(URI.create(url))
                         .method(exchange.getRequestMethod(), body(exchange));
         Headers headers = exchange.getRequestHeaders();
-        passHeaders(headers, request::header);
+        forwardHeaders(headers, request::header);
         for (String host : headers.getOrDefault("Host", List.of())) {
             request.header("X-Forwarded-Host", host);
         }
@@ -115,17 +115,18 @@ final class HttpRelay implements AutoCloseable {
                 .build();
     }
 
-    private static void passHeaders(Map<String, List<String>> from, BiConsumer<String, String> to) {
+    private static void forwardHeaders(
+            Map<String, List<String>> from, BiConsumer<String, String> to) {
         for (var header : from.entrySet()) {
-            if (isPassed(header.getKey())) {
+            if (isForwarded(header.getKey())) {
                 header.getValue().forEach(value -> to.accept(header.getKey(), value));
             }
         }
     }
 
-    private static boolean isPassed(String header) {
+    private static boolean isForwarded(String header) {
         String name = header.toLowerCase(Locale.ROOT);
-        return !NOT_PASSED.contains(name)
+        return !NOT_FORWARDED.contains(name)
                 && !name.startsWith("x-forwarded-")
                 && !name.startsWith("proxy-");
     }
@@ -161,7 +162,7 @@ final class HttpRelay implements AutoCloseable {
             throws IOException {
         try (InputStream body = response.body()) {
             Headers headers = exchange.getResponseHeaders();
-            passHeaders(response.headers().map(), headers::add);
+            forwardHeaders(response.headers().map(), headers::add);
             // An idle connection would count against the server's limit.
             headers.set("Connection", "close");
             int status = response.statusCode();
@@ -169,21 +170,21 @@ final class HttpRelay implements AutoCloseable {
             if (length == 0
                     || exchange.getRequestMethod().equals("HEAD")
                     || WITHOUT_BODY.contains(status)) {
-                timed(() -> exchange.sendResponseHeaders(status, -1));
+                withTimeout(() -> exchange.sendResponseHeaders(status, -1));
             } else {
-                timed(() -> exchange.sendResponseHeaders(status, Math.max(0, length)));
+                withTimeout(() -> exchange.sendResponseHeaders(status, Math.max(0, length)));
                 copy(body, exchange.getResponseBody());
             }
-            timed(exchange::close);
+            withTimeout(exchange::close);
         }
     }
 
     private void copy(InputStream from, OutputStream to) throws IOException {
-        timed(to::flush);
+        withTimeout(to::flush);
         byte[] buffer = new byte[BUFFER_BYTES];
         for (int count = from.read(buffer); count >= 0; count = from.read(buffer)) {
             int length = count;
-            timed(
+            withTimeout(
                     () -> {
                         to.write(buffer, 0, length);
                         to.flush();
@@ -196,7 +197,7 @@ final class HttpRelay implements AutoCloseable {
     }
 
     /** Interrupts a write to a client that has stopped reading, which closes the connection. */
-    private void timed(Write write) throws IOException {
+    private void withTimeout(Write write) throws IOException {
         var alarm = new Alarm();
         Future<?> pending =
                 timer.schedule(alarm::ring, WRITE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);

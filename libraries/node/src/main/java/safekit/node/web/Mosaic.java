@@ -3,14 +3,13 @@ package safekit.node.web;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import safekit.node.local.Answer;
 
 /**
  * Answers {@code /safekit/mosaic.html}, the test page of a farm. Each of its many frames fetches
  * {@code /safekit/mosaic-tile} through the virtual IP address, and shows the name and colour of the
  * node that answered. Thread-safe.
  */
-record Mosaic(Path file, ModuleStateProvider sight, HealthProbe probe) implements Page {
+record Mosaic(Path file, ModuleStateProvider states, HealthProbe probe) implements Page {
     static final String ROOT = "/safekit/";
     private static final String MODULE = "module=";
 
@@ -23,11 +22,11 @@ record Mosaic(Path file, ModuleStateProvider sight, HealthProbe probe) implement
     private static final double HUE_STEP = HUES * 0.618;
 
     @Override
-    public Answer answer(String path, String query) throws IOException {
+    public Response respond(String path, String query) throws IOException {
         return switch (path) {
-            case ROOT + "mosaic.html" -> Answer.html(Files.readString(file));
-            case ROOT + "mosaic-tile" -> Answer.html(tile(module(query)));
-            default -> Answer.plain(NOT_FOUND, "NOT FOUND");
+            case ROOT + "mosaic.html" -> Response.html(Files.readString(file));
+            case ROOT + "mosaic-tile" -> Response.html(tile(module(query)));
+            default -> Response.plain(NOT_FOUND, "NOT FOUND");
         };
     }
 
@@ -40,7 +39,7 @@ record Mosaic(Path file, ModuleStateProvider sight, HealthProbe probe) implement
         return "";
     }
 
-    /** The content of a frame. It repeats nothing of the request, so nobody can insert scripts. */
+    /** The content of a frame. It echoes nothing from the request, to prevent script injection. */
     private String tile(String module) throws IOException {
         String state = probe.ready(module) ? "" : "<br><small>module not ready</small>";
         return """
@@ -50,8 +49,8 @@ record Mosaic(Path file, ModuleStateProvider sight, HealthProbe probe) implement
                 <div>%1$s%3$s</div></body>
                 """
                 .formatted(
-                        sight.node(),
-                        GREEN + Math.round(sight.nodeIndex() * HUE_STEP) % HUES,
+                        states.node(),
+                        GREEN + Math.round(states.nodeIndex() * HUE_STEP) % HUES,
                         state);
     }
 }

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** A page that can only be read (GET and HEAD). No cache keeps it. */
+/** A read-only page (GET and HEAD) that must not be cached. */
 @FunctionalInterface
 interface Page extends HttpHandler {
     int OK = 200;
@@ -15,35 +15,31 @@ interface Page extends HttpHandler {
     int NOT_FOUND = 404;
     int NOT_ALLOWED = 405;
 
-    /**
-     * An answer to a request.
-     *
-     * @param headers those that only this answer has
-     */
-    record Answer(int status, String type, String text, Map<String, String> headers) {
-        static Answer plain(int status, String text) {
-            return new Answer(status, "text/plain; charset=utf-8", text, Map.of());
+    /** {@code headers} are sent in addition to the standard ones. */
+    record Response(int status, String type, String text, Map<String, String> headers) {
+        static Response plain(int status, String text) {
+            return new Response(status, "text/plain; charset=utf-8", text, Map.of());
         }
 
-        static Answer html(String text) {
-            return new Answer(OK, "text/html; charset=utf-8", text, Map.of());
+        static Response html(String text) {
+            return new Response(OK, "text/html; charset=utf-8", text, Map.of());
         }
 
-        Answer with(String header, String value) {
-            return new Answer(status, type, text, Map.of(header, value));
+        Response with(String header, String value) {
+            return new Response(status, type, text, Map.of(header, value));
         }
 
-        /** Sends this answer and closes the connection. */
+        /** Sends the response and closes the connection. */
         void send(HttpExchange exchange) throws IOException {
             try (exchange) {
                 boolean head = exchange.getRequestMethod().equals("HEAD");
                 byte[] body = text.getBytes(StandardCharsets.UTF_8);
-                Headers sent = exchange.getResponseHeaders();
-                sent.set("Content-Type", type);
-                sent.set("Cache-Control", "no-store");
+                Headers responseHeaders = exchange.getResponseHeaders();
+                responseHeaders.set("Content-Type", type);
+                responseHeaders.set("Cache-Control", "no-store");
                 // One connection per request: in a farm, each can reach another node.
-                sent.set("Connection", "close");
-                headers.forEach(sent::set);
+                responseHeaders.set("Connection", "close");
+                headers.forEach(responseHeaders::set);
                 exchange.sendResponseHeaders(status, head ? -1 : body.length);
                 if (!head) {
                     exchange.getResponseBody().write(body);
@@ -52,17 +48,16 @@ interface Page extends HttpHandler {
         }
     }
 
-    /** Answers a request for this path with this query. */
-    Answer answer(String path, String query) throws IOException;
+    Response respond(String path, String query) throws IOException;
 
     @Override
     default void handle(HttpExchange exchange) throws IOException {
         String method = exchange.getRequestMethod();
         String query = exchange.getRequestURI().getQuery();
-        Answer answer =
+        Response response =
                 method.equals("HEAD") || method.equals("GET")
-                        ? answer(exchange.getRequestURI().getPath(), query == null ? "" : query)
-                        : Answer.plain(NOT_ALLOWED, "GET and HEAD only\n");
-        answer.send(exchange);
+                        ? respond(exchange.getRequestURI().getPath(), query == null ? "" : query)
+                        : Response.plain(NOT_ALLOWED, "GET and HEAD only\n");
+        response.send(exchange);
     }
 }

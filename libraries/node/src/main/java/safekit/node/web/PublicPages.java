@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.linux.concurrent.Threads;
 
 /**
- * Serves the public pages on all addresses of this machine. While the port is taken, it tries
- * again. Thread-safe.
+ * Serves the public pages on all local addresses, retrying while the port is in use. Thread-safe.
  */
 public final class PublicPages implements AutoCloseable {
     public static final int PORT = 9010;
@@ -43,10 +42,10 @@ public final class PublicPages implements AutoCloseable {
     private boolean failureLogged;
 
     private PublicPages(
-            int port, Path htdocs, ModuleStateProvider sight, Supplier<WebRoute> route) {
+            int port, Path htdocs, ModuleStateProvider states, Supplier<WebRoute> route) {
         this.port = port;
-        probe = new HealthProbe(sight);
-        mosaic = new Mosaic(htdocs.resolve("mosaic.html"), sight, probe);
+        probe = new HealthProbe(states);
+        mosaic = new Mosaic(htdocs.resolve("mosaic.html"), states, probe);
         entrance = new WebEntrance(route, timer);
         timer.setRemoveOnCancelPolicy(true);
     }
@@ -59,8 +58,8 @@ public final class PublicPages implements AutoCloseable {
      * @param route asked for each request that is not for a public page; must not block
      */
     public static PublicPages open(
-            int port, Path htdocs, ModuleStateProvider sight, Supplier<WebRoute> route) {
-        var pages = new PublicPages(port, htdocs, sight, route);
+            int port, Path htdocs, ModuleStateProvider states, Supplier<WebRoute> route) {
+        var pages = new PublicPages(port, htdocs, states, route);
         pages.listen();
         return pages;
     }
@@ -79,15 +78,14 @@ public final class PublicPages implements AutoCloseable {
             server = opened;
         } catch (IOException refused) {
             if (!failureLogged) {
-                String why = refused instanceof BindException ? "it is taken" : "" + refused;
-                LOG.log(System.Logger.Level.ERROR, "port {0} is not served yet: {1}", port, why);
+                String reason = refused instanceof BindException ? "it is taken" : "" + refused;
+                LOG.log(System.Logger.Level.ERROR, "port {0} is not served yet: {1}", port, reason);
                 failureLogged = true;
             }
             var _ = timer.schedule(this::listen, RETRY_SECONDS, TimeUnit.SECONDS);
         }
     }
 
-    /** The port on which the pages are served. */
     synchronized int port() {
         return server == null ? 0 : server.getAddress().getPort();
     }

@@ -11,9 +11,9 @@ import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import safekit.node.web.Page.Answer;
+import safekit.node.web.Page.Response;
 
-/** Answers every path that is not a public page, as the current {@link WebRoute} says. */
+/** Handles every path that is not a public page, according to the current {@link WebRoute}. */
 final class WebEntrance implements HttpHandler, AutoCloseable {
     private static final int TEMPORARY_REDIRECT = 307;
     private static final int UNAVAILABLE = 503;
@@ -34,14 +34,14 @@ final class WebEntrance implements HttpHandler, AutoCloseable {
         // The server routes by the decoded path, and %2F@host/ after an authority names another
         // host.
         if (!exchange.getRequestURI().getRawPath().startsWith("/")) {
-            Answer.plain(Page.BAD_REQUEST, "The path must begin with a slash.\n").send(exchange);
+            Response.plain(Page.BAD_REQUEST, "The path must begin with a slash.\n").send(exchange);
             return;
         }
         switch (route.get()) {
             case WebRoute.Unavailable reason -> refuse(exchange, reason);
             case WebRoute.Redirect target -> redirect(exchange, target);
             case WebRoute.Relay target -> {
-                if (relay().pass(exchange, target) instanceof WebRoute.Unavailable reason) {
+                if (relay().forward(exchange, target) instanceof WebRoute.Unavailable reason) {
                     refuse(exchange, reason);
                 }
             }
@@ -64,17 +64,17 @@ final class WebEntrance implements HttpHandler, AutoCloseable {
                         .replaceFirst(":[0-9]*$", "")
                         .replaceFirst("^\\[(.*)]$", "$1");
         if (!target.hostNames().contains(host)) {
-            // Never to a host that only the client has named.
+            // Prevent an open redirect.
             host = literal(exchange.getLocalAddress().getAddress());
         }
         String authority = (host.contains(":") ? "[" + host + "]" : host) + ":" + target.port();
         String location = "https://" + authority + pathAndQuery(exchange);
-        Answer.plain(TEMPORARY_REDIRECT, "The SafeKit web service uses HTTPS.\n")
+        Response.plain(TEMPORARY_REDIRECT, "The SafeKit web service uses HTTPS.\n")
                 .with("Location", location)
                 .send(exchange);
     }
 
-    /** The address without the scope of IPv6. */
+    /** The address without an IPv6 scope. */
     static String literal(InetAddress address) {
         return address.getHostAddress().replaceFirst("%.*", "");
     }
@@ -109,7 +109,7 @@ final class WebEntrance implements HttpHandler, AutoCloseable {
                         </body></html>
                         """;
         String text = template.formatted(reason.message(), reason.advice(), reason.command());
-        new Answer(UNAVAILABLE, type, text, Map.of()).send(exchange);
+        new Response(UNAVAILABLE, type, text, Map.of()).send(exchange);
     }
 
     @Override

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.node.farm.Hosts;
 
-/** Runs safeadmins on hosts of their own, as many as a cluster may have. */
+/** Runs cluster members on separate hosts, and at the maximum cluster size. */
 class ClusterOnHostsTest {
     private static final String XML =
             """
@@ -22,19 +22,19 @@ class ClusterOnHostsTest {
             """;
 
     @Test
-    void one_lan_is_enough_and_it_may_speak_ipv6() throws Exception {
+    void one_working_ipv6_lan_is_enough() throws Exception {
         byte[] key = ClusterFiles.newKey();
         try (var hosts = new Hosts(2);
-                TestMember one = hosts.in("s1", () -> new TestMember(1).in(XML, key, 1));
-                TestMember two = hosts.in("s2", () -> new TestMember(2).in(XML, key, 2))) {
-            await("node1", () -> one.knows(two.table(2)));
-            await("node2", () -> two.knows(one.table(1)));
+                TestMember one = hosts.in("s1", () -> new TestMember(1).join(XML, key, 1));
+                TestMember two = hosts.in("s2", () -> new TestMember(2).join(XML, key, 2))) {
+            await("node1", () -> one.hasTables(two.table(2)));
+            await("node2", () -> two.hasTables(one.table(1)));
         }
     }
 
     @Test
     @Tag("slow")
-    void sixty_four_nodes_know_each_other() throws Exception {
+    void sixty_four_nodes_exchange_their_tables() throws Exception {
         var xml = new StringBuilder("<cluster><lans pulse=\"1500\" port=\"" + port() + "\">");
         xml.append("<lan name=\"default\">");
         for (int node = 1; node <= 64; node++) {
@@ -45,7 +45,7 @@ class ClusterOnHostsTest {
         var all = new ArrayList<TestMember>();
         try {
             for (int node = 1; node <= 64; node++) {
-                all.add(new TestMember(node).in(xml.toString(), key, node));
+                all.add(new TestMember(node).join(xml.toString(), key, node));
             }
             await("all", () -> all.stream().allMatch(one -> one.members.unreachable().isEmpty()));
         } finally {

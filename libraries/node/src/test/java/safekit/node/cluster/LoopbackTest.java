@@ -29,7 +29,7 @@ class LoopbackTest {
     }
 
     @Test
-    void a_name_that_leads_to_the_loopback_is_refused_with_its_line() throws IOException {
+    void loopback_name_is_refused_with_its_line_in_the_hosts_file() throws IOException {
         assertThat(errors("localhost", "<node name=\"node2\" addr=\"10.0.0.2\"/>"))
                 .singleElement()
                 .asString()

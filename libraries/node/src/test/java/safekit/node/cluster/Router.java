@@ -14,16 +14,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import safekit.core.protocol.bytes.Bytes;
 
 /**
- * Connects nodes on 127.0.0.1, .2 and .3, which know each other as 127.0.0.11, .12 and .13. It
- * translates addresses as NAT does, records what it passes on, and can cut the way from one node to
- * another.
+ * A NAT router for nodes on 127.0.0.1, .2 and .3, whose public addresses are 127.0.0.11, .12 and
+ * .13. It records the datagrams that it forwards, and can cut links.
  */
 final class Router implements AutoCloseable {
-    /** A datagram that one node has sent to another one. */
-    record Passed(int from, int to, Bytes datagram) {}
+    record Forwarded(int from, int to, Bytes datagram) {}
 
     final int port;
-    final List<Passed> passed = new CopyOnWriteArrayList<>();
+    final List<Forwarded> forwarded = new CopyOnWriteArrayList<>();
     private final List<DatagramSocket> outside = new ArrayList<>();
     private final Set<List<Integer>> cut = ConcurrentHashMap.newKeySet();
 
@@ -49,46 +47,42 @@ final class Router implements AutoCloseable {
                 socket.receive(packet);
                 byte[] address = packet.getAddress().getAddress();
                 byte[] bytes = Arrays.copyOf(packet.getData(), packet.getLength());
-                pass(new Passed(address[3], to, Bytes.copyOf(bytes)));
+                forward(new Forwarded(address[3], to, Bytes.copyOf(bytes)));
             } catch (IOException closed) {
                 return;
             }
         }
     }
 
-    private void pass(Passed datagram) throws IOException {
+    private void forward(Forwarded datagram) throws IOException {
         if (!cut.contains(List.of(datagram.from(), datagram.to()))) {
-            passed.add(datagram);
+            forwarded.add(datagram);
             send(datagram);
         }
     }
 
     /** The datagrams that this node has received so far. */
-    List<Passed> passedTo(int node) {
-        return passed.stream().filter(each -> each.to() == node).toList();
+    List<Forwarded> forwardedTo(int node) {
+        return forwarded.stream().filter(each -> each.to() == node).toList();
     }
 
-    /** Sends the datagram again, as if its sender had done so. */
-    void send(Passed datagram) throws IOException {
+    /** Sends or replays a datagram from its sender's public address. */
+    void send(Forwarded datagram) throws IOException {
         var to = new InetSocketAddress(InetAddress.getByName("127.0.0." + datagram.to()), port);
         byte[] bytes = datagram.datagram().toArray();
         outside.get(datagram.from() - 1).send(new DatagramPacket(bytes, bytes.length, to));
     }
 
-    /** Cuts the way between two nodes, in both directions. */
+    /** Cuts the link in both directions. */
     void cut(int one, int other) {
         cut.add(List.of(one, other));
         cut.add(List.of(other, one));
     }
 
-    /**
-     * The cluster.xml of these nodes.
-     *
-     * @param more text that makes it another configuration
-     */
-    String xml(String more) {
+    /** The cluster.xml of these nodes; {@code extra} text changes its signature. */
+    String xml(String extra) {
         var xml = new StringBuilder("<cluster><lans pulse=\"20\" port=\"" + port + "\">");
-        xml.append("<lan name=\"default\">").append(more);
+        xml.append("<lan name=\"default\">").append(extra);
         for (int node = 1; node <= outside.size(); node++) {
             xml.append(
                     "<node name=\"node%1$d\" addr=\"127.0.0.1%1$d\" laddr=\"127.0.0.%1$d\"/>"

@@ -15,21 +15,18 @@ import safekit.core.protocol.bytes.Bytes;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.wire.TableCodec.Part;
 
-/**
- * Exchanges tables of several parts on a network that loses half of them and does not join all
- * nodes.
- */
+/** Exchanges multi-part tables on a lossy network that is not fully connected. */
 class TableExchangeTest {
     private static final long PULSE = 100_000_000;
     private static final List<String> NODES = List.of("node1", "node2", "node3", "node4");
 
     private final Random random = new Random(7);
     private final List<TableExchange> exchanges = new ArrayList<>();
-    private final Queue<Said> wire = new ArrayDeque<>();
+    private final Queue<InFlight> wire = new ArrayDeque<>();
     private int lossPercent;
     private long now;
 
-    private record Said(int from, int to, Part part) {}
+    private record InFlight(int from, int to, Part part) {}
 
     TableExchangeTest() {
         for (int node = 0; node < NODES.size(); node++) {
@@ -46,20 +43,20 @@ class TableExchangeTest {
         }
 
         @Override
-        public void all(Part part) {
-            one(node - 1, part);
-            one(node + 1, part);
+        public void sendToAll(Part part) {
+            sendTo(node - 1, part);
+            sendTo(node + 1, part);
         }
 
         @Override
-        public void one(int to, Part part) {
+        public void sendTo(int to, Part part) {
             if (to >= 0 && to < NODES.size() && random.nextInt(100) >= lossPercent) {
-                wire.add(new Said(node, to, part));
+                wire.add(new InFlight(node, to, part));
             }
         }
 
         @Override
-        public long life() {
+        public long counter() {
             return 1 + now / PULSE;
         }
     }
@@ -68,10 +65,11 @@ class TableExchangeTest {
         for (int i = 0; i < pulses; i++) {
             now += PULSE;
             for (TableExchange exchange : exchanges) {
-                exchange.turn(0b1111, now, PULSE);
+                exchange.onTick(0b1111, now, PULSE);
             }
-            for (Said said = wire.poll(); said != null; said = wire.poll()) {
-                boolean _ = exchanges.get(said.to()).heard(said.from(), said.part(), now);
+            for (InFlight message = wire.poll(); message != null; message = wire.poll()) {
+                boolean _ =
+                        exchanges.get(message.to()).onMessage(message.from(), message.part(), now);
             }
         }
     }
@@ -86,7 +84,7 @@ class TableExchangeTest {
         return new MemberTable(confinfo, all);
     }
 
-    private void allHave(int modules) {
+    private void assertAllHave(int modules) {
         for (int self = 0; self < NODES.size(); self++) {
             for (int node = 0; node < NODES.size(); node++) {
                 if (node != self) {
@@ -98,23 +96,23 @@ class TableExchangeTest {
     }
 
     @Test
-    void every_node_has_all_tables_in_the_end() throws Refused {
+    void every_node_eventually_has_all_tables() throws Refused {
         lossPercent = 50;
         for (int modules : new int[] {0, 90, 3}) {
             for (int node = 0; node < NODES.size(); node++) {
                 exchanges.get(node).publish(table(node, modules), now);
             }
             run(600);
-            allHave(modules);
+            assertAllHave(modules);
         }
     }
 
     @Test
-    void a_table_that_nobody_understands_is_refused_each_time_it_is_told() throws Refused {
-        exchanges.get(1).turn(0b1111, now, PULSE);
+    void malformed_table_is_refused_on_each_retransmission() throws Refused {
+        exchanges.get(1).onTick(0b1111, now, PULSE);
         for (int time = 0; time < 2; time++) {
             var part = new Part(1, 0, 0, 1001, 0, 1, Bytes.copyOf(new byte[] {1, 2, 3}));
-            assertThatThrownBy(() -> exchanges.get(1).heard(0, part, now))
+            assertThatThrownBy(() -> exchanges.get(1).onMessage(0, part, now))
                     .isInstanceOf(Refused.class);
         }
         exchanges.getFirst().publish(table(0, 1), now);
@@ -124,13 +122,13 @@ class TableExchangeTest {
     }
 
     @Test
-    void neighbours_know_a_change_at_once_and_a_dead_node_is_forgotten() throws Refused {
+    void change_reaches_neighbours_immediately_and_a_dead_node_is_removed() throws Refused {
         exchanges.getFirst().publish(table(0, 1), now);
         run(3);
         exchanges.getFirst().publish(table(0, 2), now);
         run(1);
         assertThat(exchanges.get(1).others()).containsEntry(0, table(0, 2));
-        exchanges.get(1).turn(0b1110, now, PULSE);
+        exchanges.get(1).onTick(0b1110, now, PULSE);
         assertThat(exchanges.get(1).others()).isEmpty();
     }
 }

@@ -12,7 +12,7 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.message.CommandLogLine;
 import safekit.core.ha.farm.MemberTable;
 
-/** The part of one safeadmin that speaks with the cluster. */
+/** The cluster membership of one safeadmin. */
 final class TestMember implements AutoCloseable {
     private static final AtomicLong INCARNATIONS = new AtomicLong(1000);
 
@@ -20,23 +20,21 @@ final class TestMember implements AutoCloseable {
     final List<String> events = new CopyOnWriteArrayList<>();
     final ClusterMembers members;
 
-    /** How often {@link ClusterMembers} told that there is something new. */
-    final AtomicInteger seen = new AtomicInteger();
+    final AtomicInteger viewChanges = new AtomicInteger();
 
-    /** The modules that run here and cannot be in the cluster. */
+    /** The running modules that cannot use the cluster yet. */
     volatile Set<String> behind = Set.of();
 
-    /** A member whose incarnations grow. */
     TestMember(int node) {
         this(node, () -> INCARNATIONS.incrementAndGet() << 16);
     }
 
-    TestMember(int node, ClusterMembers.IncarnationSource numbers) {
+    TestMember(int node, ClusterMembers.IncarnationSource incarnations) {
         name = "node" + node;
-        members = new ClusterMembers(numbers, new Here());
+        members = new ClusterMembers(incarnations, new RecordingCallbacks());
     }
 
-    private final class Here implements ClusterMembers.Callbacks {
+    private final class RecordingCallbacks implements ClusterMembers.Callbacks {
         @Override
         public void logEvent(CommandLogLine line) {
             events.add(line.text());
@@ -44,7 +42,7 @@ final class TestMember implements AutoCloseable {
 
         @Override
         public void onViewChanged() {
-            seen.incrementAndGet();
+            viewChanges.incrementAndGet();
         }
 
         @Override
@@ -58,8 +56,8 @@ final class TestMember implements AutoCloseable {
         }
     }
 
-    /** Joins this cluster and tells the others of a module with this id. */
-    TestMember in(String xml, byte @Nullable [] key, int module) throws IOException {
+    /** Joins the cluster and publishes a module with this id. */
+    TestMember join(String xml, byte @Nullable [] key, int module) throws IOException {
         members.apply(
                 new Cluster(
                         ClusterReader.read("cluster.xml", xml).usable(),
@@ -77,8 +75,8 @@ final class TestMember implements AutoCloseable {
                 List.of(new MemberTable.Module("web", Mode.FARM, module, 98, signature)));
     }
 
-    /** Whether this node knows exactly these tables of other nodes. */
-    boolean knows(MemberTable... tables) {
+    /** Whether this node has exactly these tables of other nodes. */
+    boolean hasTables(MemberTable... tables) {
         return members.others().equals(List.of(tables));
     }
 

@@ -23,7 +23,7 @@ import safekit.core.ha.farm.View;
 
 /** The kernel of this machine accepts the rules of a farm, in each stage of a change. */
 class BalanceInKernelTest {
-    private static final List<IpAddress> SHARED =
+    private static final List<IpAddress> VIPS =
             List.of(address("10.77.0.100"), address("fd77::100"));
 
     private static IpAddress address(String text) {
@@ -32,7 +32,7 @@ class BalanceInKernelTest {
 
     private static Plan plan(boolean directed) {
         var rules = new ArrayList<Plan.Rule>();
-        for (IpAddress each : SHARED) {
+        for (IpAddress each : VIPS) {
             rules.add(new Plan.Rule(each, 0, Group.Protocol.ARP, Group.Filter.ON_ADDR, 0));
             rules.add(new Plan.Rule(each, 80, Group.Protocol.TCP, Group.Filter.ON_ADDR, 0));
             rules.add(new Plan.Rule(each, 0, Group.Protocol.TCP, Group.Filter.ON_PORT, 1));
@@ -43,7 +43,7 @@ class BalanceInKernelTest {
                 "eth0",
                 directed,
                 "5a:fe:0a:4d:00:64",
-                SHARED,
+                VIPS,
                 rules,
                 2,
                 neighbour(1),
@@ -61,27 +61,29 @@ class BalanceInKernelTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void takes_the_rules_and_each_stage(boolean directed) throws Exception {
+    void kernel_accepts_the_rules_of_each_stage(boolean directed) throws Exception {
         Plan plan = plan(directed);
         var power = new long[3];
         Arrays.fill(power, 1);
         var preferences = new Preferences(power);
         var owners = new Maps.Owners(preferences.owners(0b111), preferences.owners(0b011));
-        var kept = new PinnedConnection(SHARED.getFirst(), 80, address("10.77.1.1"), 40022, 2);
-        var text = new StringBuilder(Tables.replacing(plan));
+        var pinned = new PinnedConnection(VIPS.getFirst(), 80, address("10.77.1.1"), 40022, 2);
+        var text = new StringBuilder(Tables.replaceScript(plan));
         text.append(Maps.peers(plan, List.of(neighbour(0), neighbour(1), neighbour(2))));
-        text.append(Maps.kept(plan, List.of(kept)));
+        text.append(Maps.pinned(plan, List.of(pinned)));
         for (View.Stage stage :
-                List.of(View.Stage.MOVING, View.Stage.KEEPING, View.Stage.SETTLED)) {
+                List.of(View.Stage.MOVING, View.Stage.PINNING, View.Stage.SETTLED)) {
             text.append(Maps.owners(plan, stage, List.of(owners, owners)));
         }
-        assertThat(inNetworkOfItsOwn(text.toString())).isEmpty();
-        assertThat(inNetworkOfItsOwn(Tables.replacing(plan) + Tables.removing(plan.table())))
+        assertThat(loadInNewNamespace(text.toString())).isEmpty();
+        assertThat(
+                        loadInNewNamespace(
+                                Tables.replaceScript(plan) + Tables.removeScript(plan.table())))
                 .isEmpty();
     }
 
-    /** Runs nft in a network where nobody else has rules. It has the interface that they name. */
-    private static String inNetworkOfItsOwn(String rules) throws Exception {
+    /** Runs nft in an empty network namespace with the interface that the rules name. */
+    private static String loadInNewNamespace(String rules) throws Exception {
         Process nft =
                 new ProcessBuilder(
                                 "unshare",
@@ -97,9 +99,9 @@ class BalanceInKernelTest {
             throw new AssertionError(
                     new String(nft.getInputStream().readAllBytes(), StandardCharsets.UTF_8), ended);
         }
-        String told = new String(nft.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(nft.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(nft.waitFor(120, TimeUnit.SECONDS)).isTrue();
-        assertThat(nft.exitValue()).as(told).isZero();
-        return told;
+        assertThat(nft.exitValue()).as(output).isZero();
+        return output;
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import safekit.linux.concurrent.Deadline;
 
-/** A module that stops waits for an answer of its balancer. Without one it would hang for ever. */
+/** A stopping module waits for its balancer's callback, and would hang without it. */
 class BalancerThreadTest {
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final BalancerThread worker = new BalancerThread(failures::add);
@@ -23,32 +23,32 @@ class BalancerThreadTest {
     }
 
     @Test
-    void what_cannot_be_looked_at_now_is_looked_at_again() throws Exception {
-        var looks = new AtomicInteger();
-        var over = new CompletableFuture<Boolean>();
+    void failed_check_is_retried() throws Exception {
+        var checks = new AtomicInteger();
+        var done = new CompletableFuture<Boolean>();
         worker.when(
                 () -> {
-                    if (looks.incrementAndGet() < 3) {
+                    if (checks.incrementAndGet() < 3) {
                         throw new IOException("the connections cannot be counted");
                     }
                     return true;
                 },
-                () -> over.complete(true),
+                () -> done.complete(true),
                 Deadline.never());
-        assertThat(over.get()).isTrue();
-        assertThat(looks).hasValue(3);
+        assertThat(done.get()).isTrue();
+        assertThat(checks).hasValue(3);
         assertThat(failures).hasSize(2).containsOnly("the connections cannot be counted");
     }
 
     @Test
-    void who_waits_is_told_at_the_end_of_the_time_too() throws Exception {
-        var over = new CompletableFuture<Boolean>();
+    void callback_runs_at_the_deadline() throws Exception {
+        var done = new CompletableFuture<Boolean>();
         worker.when(
                 () -> {
                     throw new IOException("never");
                 },
-                () -> over.complete(true),
+                () -> done.complete(true),
                 Deadline.after(Duration.ZERO));
-        assertThat(over.get()).isTrue();
+        assertThat(done.get()).isTrue();
     }
 }

@@ -11,10 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * ICMP errors for the shared address reach all nodes, because nobody can tell whose connection they
- * are about.
- */
+/** ICMP errors for the VIP reach all nodes, since any of them may have the connection. */
 class FarmErrorsTest {
     private final RealFarm farm;
 
@@ -29,7 +26,7 @@ class FarmErrorsTest {
 
     /** An error that is passed to both nodes is counted twice, one beyond the limit once. */
     @Test
-    void errors_reach_each_node_but_not_in_any_number() throws Exception {
+    void icmp_errors_are_copied_to_all_nodes_up_to_a_rate_limit() throws Exception {
         farm.servers(2, "vmac_directed");
         countErrors("c", "output");
         countErrors("s1", "input");
@@ -38,43 +35,42 @@ class FarmErrorsTest {
         Hosts.await(
                 "errors at both, and many beyond the limit",
                 () -> {
-                    farm.hosts.in("s1", () -> sendToNobody(1000));
+                    farm.hosts.in("s1", () -> sendToClosedPort(1000));
                     return Math.min(errors("s1"), errors("s2")) >= 100 && beyondLimit() >= 1000;
                 });
         long once = beyondLimit();
-        long heard = errors("s1") + errors("s2");
-        assertThat(heard).isLessThanOrEqualTo(2 * errors("c") - once);
+        long received = errors("s1") + errors("s2");
+        assertThat(received).isLessThanOrEqualTo(2 * errors("c") - once);
     }
 
     private void countErrors(String host, String hook) throws IOException {
         String chain = "chain inet heard it { type filter hook " + hook + " priority 0 ; }";
         farm.hosts.run(host, "nft add table inet heard");
         farm.hosts.run(host, "nft add " + chain);
-        String errors = "ip daddr " + RealFarm.FOUR + " icmp type destination-unreachable";
+        String errors = "ip daddr " + RealFarm.VIP4 + " icmp type destination-unreachable";
         farm.hosts.run(host, "nft add rule inet heard it " + errors + " counter");
     }
 
     private long errors(String host) throws IOException {
-        return counted(farm.hosts.run(host, "nft list chain inet heard it"));
+        return firstCounter(farm.hosts.run(host, "nft list chain inet heard it"));
     }
 
     private long beyondLimit() throws IOException {
         long sum = 0;
         for (String host : List.of("s1", "s2")) {
             String rules = farm.hosts.run(host, "nft list ruleset");
-            sum += counted(rules.substring(rules.indexOf("limit rate over")));
+            sum += firstCounter(rules.substring(rules.indexOf("limit rate over")));
         }
         return sum;
     }
 
-    /** Returns the first counter in this text. */
-    private static long counted(String rules) {
+    private static long firstCounter(String rules) {
         return Long.parseLong(rules.replaceAll("(?s).*?packets (\\d+).*", "$1"));
     }
 
     /** Sends datagrams that are each answered with an error to the shared address. */
-    private static int sendToNobody(int count) throws IOException {
-        try (var socket = new DatagramSocket(new InetSocketAddress(RealFarm.FOUR, 5000))) {
+    private static int sendToClosedPort(int count) throws IOException {
+        try (var socket = new DatagramSocket(new InetSocketAddress(RealFarm.VIP4, 5000))) {
             InetAddress client = InetAddress.getByName(Hosts.client(1, false));
             for (int i = 0; i < count; i++) {
                 socket.send(new DatagramPacket(new byte[1], 1, client, 5001));

@@ -19,7 +19,7 @@ import safekit.linux.net.Interface;
 import safekit.linux.net.InterfaceAddress;
 import safekit.linux.net.MacAddress;
 
-/** What clients and other nodes are told when a farm changes. */
+/** How clients and other nodes are notified of changes to a farm. */
 class FarmNoticesTest {
     private final RealFarm farm;
 
@@ -34,16 +34,16 @@ class FarmNoticesTest {
 
     @Test
     @Tag("extended") // No node may miss its heartbeats for 2 s.
-    void clients_of_a_node_that_left_and_then_died_hear_that_it_is_gone() throws Exception {
+    void connections_are_reset_when_a_draining_node_dies() throws Exception {
         List<Server> servers = farm.servers(3, "vmac_directed");
-        Map<Socket, String> held = farm.connectAll();
+        Map<Socket, String> connections = farm.connectAll();
         servers.getLast().traffic().close(() -> {});
-        RealFarm.agree(servers.subList(0, 2));
-        assertThat(RealFarm.living(held)).isEqualTo(RealFarm.count(held));
+        RealFarm.awaitShares(servers.subList(0, 2));
+        assertThat(RealFarm.countWorking(connections)).isEqualTo(RealFarm.count(connections));
         farm.hosts.cable("s3", false);
-        held.values().removeIf(name -> !name.equals("s3"));
-        assertThat(held).isNotEmpty();
-        for (Socket socket : held.keySet()) {
+        connections.values().removeIf(name -> !name.equals("s3"));
+        assertThat(connections).isNotEmpty();
+        for (Socket socket : connections.keySet()) {
             socket.setSoTimeout(30_000);
             socket.getOutputStream().write(7);
             assertThatThrownBy(() -> socket.getInputStream().read())
@@ -52,23 +52,23 @@ class FarmNoticesTest {
     }
 
     @Test
-    void clients_hear_that_a_node_left_although_another_change_begins_at_once() throws Exception {
+    void departure_is_announced_even_if_another_change_follows_immediately() throws Exception {
         FarmSetup setup = new Server(farm.hosts, "s1").setup(RealFarm.config("vmac_directed"));
         try (var thread = Executors.newSingleThreadScheduledExecutor()) {
-            var clients =
-                    new ClientNotices(setup, SharedNetwork.of(setup), new Groups(setup), thread);
+            var announcer =
+                    new ArpAnnouncer(setup, SharedNetwork.of(setup), new Groups(setup), thread);
             farm.hosts.in(
                     "s1",
                     () ->
                             thread.submit(
                                             () -> {
-                                                clients.settled(settled(1, 3), Map.of());
+                                                announcer.onSettled(settled(1, 3), Map.of());
                                                 farm.hosts.run(
                                                         "c",
                                                         "ip neigh replace 10.77.0.100 lladdr"
                                                                 + " 02:77:00:00:00:12 dev eth0 nud reachable");
-                                                clients.settled(settled(2, 1), Map.of());
-                                                clients.moving();
+                                                announcer.onSettled(settled(2, 1), Map.of());
+                                                announcer.onMoving();
                                                 return true;
                                             })
                                     .get());
@@ -85,16 +85,16 @@ class FarmNoticesTest {
         return new View(number, 0, members, members, View.Stage.SETTLED);
     }
 
-    /** Before Linux 5.18 nobody can tell which program has set an IPv6 address. */
+    /** Before Linux 5.18, an IPv6 address does not record which program has set it. */
     @Test
-    void a_virtual_address_without_a_mark_is_not_taken_for_the_nodes_own() throws Exception {
+    void unmarked_vip_is_not_mistaken_for_the_address_of_the_node() throws Exception {
         FarmSetup setup = new Server(farm.hosts, "s1").setup(RealFarm.config("vmac_invisible"));
         var addresses =
                 List.of(
-                        new InterfaceAddress(InetAddress.ofLiteral(RealFarm.SIX), 64, "", 0),
+                        new InterfaceAddress(InetAddress.ofLiteral(RealFarm.VIP6), 64, "", 0),
                         new InterfaceAddress(InetAddress.ofLiteral("fd77::11"), 64, "", 0));
         var link = new Interface("eth0", 2, new MacAddress(1), true, true, addresses);
-        assertThat(SharedNetwork.of(setup).getFirst().own(link).six())
+        assertThat(SharedNetwork.of(setup).getFirst().own(link).ipv6())
                 .isEqualTo(IpAddress.parse("fd77::11"));
     }
 }

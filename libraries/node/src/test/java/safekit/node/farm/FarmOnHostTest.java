@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a farm does to a host, and what other programs do to the farm there. */
+/** A farm's effects on its host, and its recovery from external changes. */
 @Timeout(120)
 @Tag("extended")
 class FarmOnHostTest {
@@ -33,13 +33,13 @@ class FarmOnHostTest {
     }
 
     @Test
-    void a_node_alone_serves_everybody_and_leaves_nothing() throws Exception {
+    void single_node_serves_all_clients_and_cleans_up() throws Exception {
         Server server = farm.server("s1");
         Hosts.await("its share", () -> server.owners().equals("owners=" + "1,".repeat(255) + "1"));
-        try (Socket four = farm.connect(1, false);
-                Socket six = farm.connect(1, true)) {
-            assertThat(RealFarm.name(four)).isEqualTo("s1");
-            assertThat(RealFarm.name(six)).isEqualTo("s1");
+        try (Socket ipv4 = farm.connect(1, false);
+                Socket ipv6 = farm.connect(1, true)) {
+            assertThat(RealFarm.name(ipv4)).isEqualTo("s1");
+            assertThat(RealFarm.name(ipv6)).isEqualTo("s1");
         }
         assertThat(server.lines)
                 .contains(
@@ -51,12 +51,12 @@ class FarmOnHostTest {
         server.traffic().end();
         assertThat(farm.hosts.run("s1", "nft list tables")).isEmpty();
         assertThat(farm.hosts.run("s1", "ip addr"))
-                .doesNotContain(RealFarm.FOUR)
-                .doesNotContain(RealFarm.SIX);
+                .doesNotContain(RealFarm.VIP4)
+                .doesNotContain(RealFarm.VIP6);
     }
 
     @Test
-    void a_node_that_lost_its_addresses_leaves_nothing_either() throws Exception {
+    void node_cleans_up_after_losing_its_addresses() throws Exception {
         Server server = farm.servers(1, "vmac_directed").getFirst();
         farm.hosts.run("s1", "ip addr flush dev eth0");
         server.leave();
@@ -64,29 +64,28 @@ class FarmOnHostTest {
     }
 
     @Test
-    void a_node_whose_name_cannot_be_resolved_does_not_keep_the_others_from_serving()
-            throws Exception {
+    void unresolvable_node_does_not_block_the_others() throws Exception {
         var servers = List.of(new Server(farm.hosts, "s1"), new Server(farm.hosts, "s2"));
         for (Server each : servers) {
-            each.strangers = "<node name=\"retired\" addr=\"retired.invalid\"/>";
+            each.extraNodes = "<node name=\"retired\" addr=\"retired.invalid\"/>";
             each.start(RealFarm.config("vmac_directed"));
         }
-        RealFarm.agree(servers);
+        RealFarm.awaitShares(servers);
     }
 
     @Test
-    void a_node_with_another_key_is_not_heard_and_counted() throws Exception {
+    void datagrams_with_another_key_are_refused_and_counted() throws Exception {
         Server server = farm.servers(1, "vmac_directed").getFirst();
         var stranger = new Server(farm.hosts, "s2");
         stranger.key[0] = 1;
         stranger.start(RealFarm.config("vmac_directed"));
-        RealFarm.agree(List.of(stranger));
+        RealFarm.awaitShares(List.of(stranger));
         assertThat(server.traffic().refused()).isPositive();
-        RealFarm.agree(List.of(server));
+        RealFarm.awaitShares(List.of(server));
     }
 
     @Test
-    void noise_on_the_port_of_the_farm_is_counted_and_changes_nothing() throws Exception {
+    void random_datagrams_are_counted_and_ignored() throws Exception {
         Server server = farm.servers(1, "vmac_directed").getFirst();
         var random = new Random(3);
         int sent =
@@ -105,7 +104,7 @@ class FarmOnHostTest {
                             return 40;
                         });
         Hosts.await("all refused", () -> server.traffic().refused() == sent);
-        RealFarm.agree(List.of(server));
+        RealFarm.awaitShares(List.of(server));
     }
 
     @Test
@@ -118,7 +117,7 @@ class FarmOnHostTest {
         assertThat(server.groups("all", "all", "all")).isEmpty();
         assertThat(Server.share(server.owners(), server)).as("at once").isEqualTo(256);
         assertThat(server.traffic().print()).contains("share=100%");
-        RealFarm.agree(List.of(server));
+        RealFarm.awaitShares(List.of(server));
         assertThat(server.groups("none", "none", "none")).isEmpty();
         assertThat(server.owners()).doesNotContain("1");
         assertThat(server.traffic().print()).contains("share=0%");
@@ -129,7 +128,7 @@ class FarmOnHostTest {
     }
 
     @Test
-    void a_machine_that_cannot_balance_says_so_before() throws Exception {
+    void check_fails_if_the_kernel_rejects_the_rules() throws Exception {
         Server server = new Server(farm.hosts, "s1");
         server.check(RealFarm.config("vmac_directed"));
         String broken =
@@ -140,7 +139,7 @@ class FarmOnHostTest {
     }
 
     @Test
-    void what_a_dead_process_left_is_removed_and_nothing_else() throws Exception {
+    void only_the_tables_of_the_dead_module_are_removed() throws Exception {
         for (String table : List.of("safekit_web_0", "safekit_web_1", "safekit_web_1_0", "other")) {
             farm.hosts.run("s1", "nft add table netdev " + table);
         }
@@ -155,17 +154,17 @@ class FarmOnHostTest {
     }
 
     @Test
-    void what_another_program_removes_comes_back() throws Exception {
+    void externally_removed_rules_and_addresses_are_restored() throws Exception {
         Server server = farm.servers(1, "vmac_directed").getFirst();
         String owners = server.owners();
         farm.hosts.run("s1", "nft flush ruleset");
         Hosts.await(
                 "the rules",
                 () -> farm.hosts.run("s1", "nft list tables").contains("netdev safekit_web_0"));
-        RealFarm.agree(List.of(server));
+        RealFarm.awaitShares(List.of(server));
         assertThat(server.owners()).isEqualTo(owners);
         farm.hosts.run("s1", "ip addr del 10.77.0.100/16 dev eth0");
-        Hosts.await("the address", () -> farm.hosts.run("s1", "ip addr").contains(RealFarm.FOUR));
+        Hosts.await("the address", () -> farm.hosts.run("s1", "ip addr").contains(RealFarm.VIP4));
         farm.hosts.run("s1", "ip link del eth0");
         farm.hosts.plug("s1", "02:77:00:00:00:21", List.of("10.77.0.11", "fd77::11"));
         Hosts.await("a server", () -> answers(1));

@@ -27,7 +27,7 @@ import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.farm.BucketHash;
 import safekit.core.protocol.wire.Header;
 
-/** Several servers answer under one address, with real connections. */
+/** Several servers share a virtual IP address, with real connections. */
 @Timeout(120)
 @Tag("slow")
 class FarmTrafficTest {
@@ -52,10 +52,10 @@ class FarmTrafficTest {
         }
         int seed = (int) Header.nameOf("web");
         for (int client = 1; client <= Hosts.CLIENTS; client++) {
-            for (boolean six : new boolean[] {false, true}) {
-                InetAddress address = InetAddress.getByName(Hosts.client(client, six));
+            for (boolean ipv6 : new boolean[] {false, true}) {
+                InetAddress address = InetAddress.getByName(Hosts.client(client, ipv6));
                 String owner = owners[BucketHash.bucket(address.getAddress(), seed)];
-                try (Socket socket = farm.connect(client, six)) {
+                try (Socket socket = farm.connect(client, ipv6)) {
                     assertThat(RealFarm.name(socket)).as("%s", address).isEqualTo("s" + owner);
                 }
             }
@@ -66,20 +66,19 @@ class FarmTrafficTest {
     @ValueSource(strings = {"vmac_directed", "vmac_invisible"})
     void a_node_that_joins_breaks_no_connection_and_gets_its_share(String type) throws Exception {
         List<Server> servers = farm.servers(2, type);
-        Map<Socket, String> held = farm.connectAll();
+        Map<Socket, String> connections = farm.connectAll();
         servers.add(farm.server("s3", type));
-        RealFarm.agree(servers);
-        assertThat(RealFarm.living(held))
-                .isEqualTo(RealFarm.count(held))
+        RealFarm.awaitShares(servers);
+        assertThat(RealFarm.countWorking(connections))
+                .isEqualTo(RealFarm.count(connections))
                 .containsOnlyKeys("s1", "s2");
         assertThat(RealFarm.count(farm.connectAll())).containsOnlyKeys("s1", "s2", "s3");
-        assertThat(RealFarm.living(held)).isEqualTo(RealFarm.count(held));
+        assertThat(RealFarm.countWorking(connections)).isEqualTo(RealFarm.count(connections));
     }
 
     /** The clients lost their power, so the first server still has their old connections. */
     @Test
-    void who_begins_anew_from_the_same_port_keeps_the_connection_when_a_node_joins()
-            throws Exception {
+    void connection_reopened_from_the_same_port_survives_a_join() throws Exception {
         List<Server> servers = farm.servers(1, "vmac_directed");
         var lost = new ArrayList<Socket>();
         for (int client = 1; client <= Hosts.CLIENTS; client++) {
@@ -92,33 +91,32 @@ class FarmTrafficTest {
         }
         farm.hosts.run("c", "nft delete table inet deaf");
         servers.add(farm.server("s2", "vmac_directed"));
-        RealFarm.agree(servers);
+        RealFarm.awaitShares(servers);
         String[] owners = servers.getFirst().owners().replace("owners=", "").split(",", -1);
-        var held = new LinkedHashMap<Socket, String>();
+        var connections = new LinkedHashMap<Socket, String>();
         for (int client = 1; client <= Hosts.CLIENTS; client++) {
             byte[] address = InetAddress.getByName(Hosts.client(client, false)).getAddress();
             if (owners[BucketHash.bucket(address, (int) Header.nameOf("web"))].equals("2")) {
-                Socket again = farm.connect(client, false, 9000);
-                held.put(again, RealFarm.name(again));
+                Socket reopened = farm.connect(client, false, 9000);
+                connections.put(reopened, RealFarm.name(reopened));
             }
         }
-        assertThat(RealFarm.count(held)).containsOnlyKeys("s2");
+        assertThat(RealFarm.count(connections)).containsOnlyKeys("s2");
         servers.getLast().traffic().close(() -> {});
-        RealFarm.agree(servers.subList(0, 1));
-        assertThat(RealFarm.living(held))
+        RealFarm.awaitShares(servers.subList(0, 1));
+        assertThat(RealFarm.countWorking(connections))
                 .as("their bucket returned")
-                .isEqualTo(RealFarm.count(held));
+                .isEqualTo(RealFarm.count(connections));
         servers.getLast().traffic().open();
-        RealFarm.agree(servers);
+        RealFarm.awaitShares(servers);
         servers.add(farm.server("s3", "vmac_directed"));
-        RealFarm.agree(servers);
-        assertThat(RealFarm.living(held)).isEqualTo(RealFarm.count(held));
+        RealFarm.awaitShares(servers);
+        assertThat(RealFarm.countWorking(connections)).isEqualTo(RealFarm.count(connections));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"vmac_directed", "vmac_invisible"})
-    void connections_that_begin_while_one_node_after_the_other_opens_its_traffic_stay(String type)
-            throws Exception {
+    void connections_opened_during_successive_joins_survive(String type) throws Exception {
         var servers = new ArrayList<Server>();
         for (String name : List.of("s1", "s2", "s3")) {
             var server = new Server(farm.hosts, name);
@@ -128,41 +126,41 @@ class FarmTrafficTest {
         List<String> open = List.of("all", "all", "all");
         servers.get(0).groups("all", "all", "all");
         servers.get(1).traffic().setGroups(open, _ -> {});
-        Map<Socket, String> held = new LinkedHashMap<>();
-        for (int i = 0; !held.containsValue("s2"); i++) {
+        Map<Socket, String> connections = new LinkedHashMap<>();
+        for (int i = 0; !connections.containsValue("s2"); i++) {
             Socket socket = farm.connect(1 + i % Hosts.CLIENTS, false);
-            held.put(socket, RealFarm.name(socket));
+            connections.put(socket, RealFarm.name(socket));
         }
         servers.get(2).traffic().setGroups(open, _ -> {});
-        while (!RealFarm.agrees(servers.getLast(), servers)) {
-            held.putAll(farm.connectAll());
+        while (!RealFarm.hasShares(servers.getLast(), servers)) {
+            connections.putAll(farm.connectAll());
         }
-        RealFarm.agree(servers);
-        assertThat(RealFarm.living(held)).isEqualTo(RealFarm.count(held));
+        RealFarm.awaitShares(servers);
+        assertThat(RealFarm.countWorking(connections)).isEqualTo(RealFarm.count(connections));
     }
 
     @Test
-    void traffic_moves_although_two_nodes_hear_each_other_through_a_third_only() throws Exception {
+    void traffic_moves_between_indirectly_connected_nodes() throws Exception {
         List<Server> servers = farm.servers(3, "vmac_directed");
         farm.hosts.drop("s1", "input", "ip saddr 10.77.0.13 udp dport 4803");
         farm.hosts.drop("s3", "input", "ip saddr 10.77.0.11 udp dport 4803");
         servers.getLast().traffic().close(() -> {});
-        RealFarm.agree(servers.subList(0, 2));
+        RealFarm.awaitShares(servers.subList(0, 2));
         servers.getLast().traffic().open();
-        RealFarm.agree(servers);
+        RealFarm.awaitShares(servers);
         assertThat(RealFarm.count(farm.connectAll())).containsOnlyKeys("s1", "s2", "s3");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"vmac_directed", "vmac_invisible"})
-    void the_death_of_a_node_breaks_only_its_own_connections(String type) throws Exception {
+    void node_failure_breaks_only_its_own_connections(String type) throws Exception {
         List<Server> servers = farm.servers(3, type);
-        Map<Socket, String> held = farm.connectAll();
-        var expected = new TreeMap<>(RealFarm.count(held));
+        Map<Socket, String> connections = farm.connectAll();
+        var expected = new TreeMap<>(RealFarm.count(connections));
         farm.hosts.cable("s3", false);
-        RealFarm.agree(servers.subList(0, 2));
+        RealFarm.awaitShares(servers.subList(0, 2));
         expected.put("s3", 0);
-        assertThat(RealFarm.living(held)).isEqualTo(expected);
+        assertThat(RealFarm.countWorking(connections)).isEqualTo(expected);
         assertThat(RealFarm.count(farm.connectAll())).containsOnlyKeys("s1", "s2");
     }
 
@@ -175,20 +173,21 @@ class FarmTrafficTest {
             Hosts.await("load on all", () -> load.answered().size() == 3);
             Server leaving = servers.getLast();
             leaving.leave();
-            RealFarm.agree(servers.subList(0, 2));
-            load.more();
+            RealFarm.awaitShares(servers.subList(0, 2));
+            load.awaitProgress();
             leaving.start(RealFarm.config(type));
-            RealFarm.agree(servers);
-            load.more();
+            RealFarm.awaitShares(servers);
+            load.awaitProgress();
             assertThat(load.failures()).isEmpty();
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"vmac_directed", "vmac_invisible"})
-    void datagrams_are_shared_pings_answered_and_the_rest_denied(String type) throws Exception {
+    void udp_is_balanced_pings_are_answered_and_other_traffic_is_dropped(String type)
+            throws Exception {
         List<Server> servers = farm.servers(3, type);
-        for (String address : List.of(RealFarm.FOUR, RealFarm.SIX)) {
+        for (String address : List.of(RealFarm.VIP4, RealFarm.VIP6)) {
             for (Server each : servers) {
                 each.answerDatagrams(address);
             }
@@ -214,11 +213,11 @@ class FarmTrafficTest {
             server.start(config);
             servers.add(server);
         }
-        RealFarm.agree(servers);
-        for (String address : List.of(RealFarm.FOUR, RealFarm.SIX)) {
+        RealFarm.awaitShares(servers);
+        for (String address : List.of(RealFarm.VIP4, RealFarm.VIP6)) {
             servers.getLast().answerDatagrams(address);
             for (int client = 1; client <= 10; client++) {
-                String own = Hosts.client(client, address.equals(RealFarm.SIX));
+                String own = Hosts.client(client, address.equals(RealFarm.VIP6));
                 assertThat(farm.hosts.in("c", () -> answered(own, address))).as(own).isTrue();
             }
         }
@@ -266,38 +265,39 @@ class FarmTrafficTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"vmac_directed", "vmac_invisible"})
-    void parts_that_are_cut_off_serve_alone_and_come_together_again(String type) throws Exception {
+    void partitions_serve_independently_and_merge_again(String type) throws Exception {
         List<Server> servers = farm.servers(3, type);
         for (String host : List.of("s3", "d")) {
             farm.hosts.move(host, "br1");
         }
-        RealFarm.agree(servers.subList(0, 2));
-        RealFarm.agree(servers.subList(2, 3));
-        // A client that hears both parts may go where its connections are not known.
-        long told =
+        RealFarm.awaitShares(servers.subList(0, 2));
+        RealFarm.awaitShares(servers.subList(2, 3));
+        // Announcements from both partitions could direct a client away from its connections.
+        long announcementsEnd =
                 System.nanoTime()
-                        + TimeUnit.MILLISECONDS.toNanos(2 * ClientNotices.LAST_ANNOUNCEMENT_MILLIS);
-        Hosts.await("clients are told no more", () -> System.nanoTime() - told > 0);
-        var held = new LinkedHashMap<Socket, String>();
+                        + TimeUnit.MILLISECONDS.toNanos(2 * ArpAnnouncer.LAST_ANNOUNCEMENT_MILLIS);
+        Hosts.await("clients are told no more", () -> System.nanoTime() - announcementsEnd > 0);
+        var connections = new LinkedHashMap<Socket, String>();
         // Under vmac_invisible they break: see the last test.
         if (type.equals("vmac_directed")) {
-            held.putAll(farm.connectAll());
+            connections.putAll(farm.connectAll());
             for (int i = 0; i < 40; i++) {
-                String address = i % 2 == 0 ? RealFarm.FOUR : RealFarm.SIX;
+                String address = i % 2 == 0 ? RealFarm.VIP4 : RealFarm.VIP6;
                 Socket socket = farm.hosts.in("d", () -> new Socket(address, Server.PORT));
-                held.put(socket, RealFarm.name(socket));
+                connections.put(socket, RealFarm.name(socket));
             }
         }
         for (String host : List.of("s3", "d")) {
             farm.hosts.move(host, "br0");
         }
-        while (!RealFarm.agrees(servers.getLast(), servers)) {
+        while (!RealFarm.hasShares(servers.getLast(), servers)) {
             for (int i = 0; i < 100; i++) {
-                assertThat(RealFarm.living(held)).isEqualTo(RealFarm.count(held));
+                assertThat(RealFarm.countWorking(connections))
+                        .isEqualTo(RealFarm.count(connections));
             }
         }
-        RealFarm.agree(servers);
-        assertThat(RealFarm.living(held)).isEqualTo(RealFarm.count(held));
+        RealFarm.awaitShares(servers);
+        assertThat(RealFarm.countWorking(connections)).isEqualTo(RealFarm.count(connections));
         assertThat(RealFarm.count(farm.connectAll())).containsOnlyKeys("s1", "s2", "s3");
         assertThat(servers.getLast().lines)
                 .contains("Lost contact from s1", "Lost contact from peer=10.77.0.11")
@@ -311,36 +311,34 @@ class FarmTrafficTest {
     }
 
     /**
-     * A limit that docs/manual/addresses.md tells. When two nodes do not hear each other but hear
-     * the same clients, each takes all of these for its own.
+     * A documented limit (docs/manual/addresses.md): two nodes that cannot reach each other but
+     * receive the same traffic both claim all clients.
      */
     @Test
-    void invisible_parts_that_hear_the_same_clients_reset_each_others_connections()
-            throws Exception {
+    void invisible_partitions_with_the_same_clients_reset_connections() throws Exception {
         List<Server> servers = farm.servers(2, "vmac_invisible");
-        Map<Socket, String> held = farm.connectAll();
+        Map<Socket, String> connections = farm.connectAll();
         farm.hosts.drop("s2", "input", "udp dport 4803");
         for (Server each : servers) {
-            RealFarm.agree(List.of(each));
+            RealFarm.awaitShares(List.of(each));
         }
-        RealFarm.living(held); // The reset may come after the answer.
-        assertThat(RealFarm.living(held)).isEqualTo(Map.of("s1", 0, "s2", 0));
+        RealFarm.countWorking(connections); // The reset may come after the answer.
+        assertThat(RealFarm.countWorking(connections)).isEqualTo(Map.of("s1", 0, "s2", 0));
         farm.hosts.run("s2", "nft delete table inet deaf");
-        RealFarm.agree(servers);
-        Map<Socket, String> again = farm.connectAll();
-        assertThat(RealFarm.living(again)).isEqualTo(RealFarm.count(again));
+        RealFarm.awaitShares(servers);
+        Map<Socket, String> reopened = farm.connectAll();
+        assertThat(RealFarm.countWorking(reopened)).isEqualTo(RealFarm.count(reopened));
     }
 
     /** Each node has accepted these clients, and believes that it has their connections. */
     @Test
-    void clients_that_all_parts_have_greeted_do_not_keep_these_from_coming_together()
-            throws Exception {
+    void connections_claimed_by_all_partitions_do_not_prevent_a_merge() throws Exception {
         List<Server> servers = farm.servers(3, "vmac_invisible");
         for (Server each : servers) {
             farm.hosts.drop(each.name, "input", "udp dport 4803");
         }
         for (Server each : servers) {
-            RealFarm.agree(List.of(each));
+            RealFarm.awaitShares(List.of(each));
         }
         farm.hosts.drop("c", "output", "tcp flags & syn == 0");
         for (int client = 1; client <= Hosts.CLIENTS; client++) {
@@ -349,7 +347,7 @@ class FarmTrafficTest {
         for (Server each : servers) {
             farm.hosts.run(each.name, "nft delete table inet deaf");
         }
-        RealFarm.agree(servers);
+        RealFarm.awaitShares(servers);
         farm.hosts.run("c", "nft delete table inet deaf");
         assertThat(RealFarm.count(farm.connectAll())).containsOnlyKeys("s1", "s2", "s3");
     }

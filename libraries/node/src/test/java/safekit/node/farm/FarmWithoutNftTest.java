@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node lives and speaks with the others, but its kernel accepts no rules. */
+/** A node keeps sending heartbeats, but cannot load nftables rules. */
 @Timeout(120)
 @Tag("extended")
 class FarmWithoutNftTest {
@@ -40,22 +40,22 @@ class FarmWithoutNftTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"vmac_directed", "vmac_invisible"})
-    void the_others_go_on_without_it_until_it_can_again(String type) throws Exception {
+    void other_nodes_take_over_until_the_node_can_load_rules_again(String type) throws Exception {
         List<Server> servers = farm.servers(3, type);
         Process nft = block("s3");
         try {
             servers.get(1).traffic().close(() -> {});
-            RealFarm.agree(servers.subList(0, 1));
+            RealFarm.awaitShares(servers.subList(0, 1));
             assertThat(servers.getLast().lines).asString().contains("Load balancing fails");
             servers.get(1).traffic().open();
-            RealFarm.agree(servers.subList(0, 2));
+            RealFarm.awaitShares(servers.subList(0, 2));
             if (type.equals("vmac_invisible")) {
                 Hosts.await(
                         "no address",
                         () -> !farm.hosts.run("s3", "ip addr").contains("10.77.0.100"));
-                Map<Socket, String> held = farm.connectAll();
-                assertThat(RealFarm.count(held)).containsOnlyKeys("s1", "s2");
-                assertThat(servers.getLast().traffic().holdsBack()).isTrue();
+                Map<Socket, String> connections = farm.connectAll();
+                assertThat(RealFarm.count(connections)).containsOnlyKeys("s1", "s2");
+                assertThat(servers.getLast().traffic().hasWithdrawnAddresses()).isTrue();
                 servers.get(0).traffic().close(() -> {});
                 servers.get(1).traffic().close(() -> {});
                 Hosts.await(
@@ -67,7 +67,7 @@ class FarmWithoutNftTest {
         } finally {
             nft.destroy();
         }
-        RealFarm.agree(servers);
+        RealFarm.awaitShares(servers);
         assertThat(RealFarm.count(farm.connectAll())).containsOnlyKeys("s1", "s2", "s3");
     }
 }

@@ -28,7 +28,6 @@ public final class Hosts implements AutoCloseable {
     private final String prefix = "sk-farm-" + ProcessHandle.current().pid() + "-";
     private final List<String> namespaces = new ArrayList<>();
 
-    /** Makes the hosts, with so many servers. */
     public Hosts(int servers) throws IOException {
         add("sw");
         for (String bridge : List.of("br0", "br1")) {
@@ -50,8 +49,8 @@ public final class Hosts implements AutoCloseable {
         host("d", "02:77:00:00:02:01", List.of("10.77.2.1", "fd77::2:1"));
     }
 
-    static String client(int number, boolean six) {
-        return six ? "fd77::1:" + Integer.toHexString(number) : "10.77.1." + number;
+    static String client(int number, boolean ipv6) {
+        return ipv6 ? "fd77::1:" + Integer.toHexString(number) : "10.77.1." + number;
     }
 
     private void host(String host, String mac, List<String> addresses) throws IOException {
@@ -70,20 +69,20 @@ public final class Hosts implements AutoCloseable {
         var lines = new ArrayList<String>();
         lines.add("link set eth0 address " + mac);
         for (String address : addresses) {
-            boolean six = address.contains(":");
-            lines.add("addr add " + address + (six ? "/64" : "/16") + " dev eth0" + nodad(six));
+            boolean ipv6 = address.contains(":");
+            lines.add("addr add " + address + (ipv6 ? "/64" : "/16") + " dev eth0" + nodad(ipv6));
         }
         lines.add("link set eth0 up");
         batch(host, lines);
     }
 
-    private static String nodad(boolean six) {
-        return six ? " nodad" : "";
+    private static String nodad(boolean ipv6) {
+        return ipv6 ? " nodad" : "";
     }
 
     /** Unplugs the cable at the switch, or plugs it in. */
-    void cable(String host, boolean joined) throws IOException {
-        batch("sw", List.of("link set p-" + host + (joined ? " up" : " down")));
+    void cable(String host, boolean connected) throws IOException {
+        batch("sw", List.of("link set p-" + host + (connected ? " up" : " down")));
     }
 
     /** Connects the host to the switch br0, where all begin, or br1. */
@@ -146,9 +145,9 @@ public final class Hosts implements AutoCloseable {
             return task.get();
         } catch (ExecutionException failed) {
             throw new IOException("in " + host, failed.getCause());
-        } catch (InterruptedException hurried) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted", hurried);
+            throw new IOException("interrupted", e);
         }
     }
 

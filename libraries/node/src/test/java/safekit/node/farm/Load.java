@@ -10,13 +10,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Clients that connect, exchange a word and leave, again and again. */
+/** Clients that repeatedly connect, exchange a byte and disconnect. */
 final class Load implements AutoCloseable {
     private static final int THREADS = 6;
 
-    /** How a client connects. */
     interface Connect {
-        Socket from(int client, boolean six) throws IOException;
+        Socket from(int client, boolean ipv6) throws IOException;
     }
 
     private final Connect connect;
@@ -34,9 +33,9 @@ final class Load implements AutoCloseable {
     }
 
     private void run(int first) {
-        for (int turn = first; !ended; turn += THREADS) {
-            int client = 1 + turn % Hosts.CLIENTS;
-            try (Socket socket = connect.from(client, (turn / Hosts.CLIENTS) % 2 == 1)) {
+        for (int round = first; !ended; round += THREADS) {
+            int client = 1 + round % Hosts.CLIENTS;
+            try (Socket socket = connect.from(client, (round / Hosts.CLIENTS) % 2 == 1)) {
                 byte[] name = socket.getInputStream().readNBytes(2);
                 socket.getOutputStream().write(7);
                 if (socket.getInputStream().read() != 7) {
@@ -55,7 +54,7 @@ final class Load implements AutoCloseable {
     }
 
     /** Waits for a hundred more answers. */
-    void more() throws Exception {
+    void awaitProgress() throws Exception {
         int before = total();
         Hosts.await("load goes on", () -> total() > before + 100);
     }
@@ -77,7 +76,7 @@ final class Load implements AutoCloseable {
     private static void join(Thread thread) {
         try {
             thread.join();
-        } catch (InterruptedException hurried) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

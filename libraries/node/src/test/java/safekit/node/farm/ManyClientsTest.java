@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("extended")
 class ManyClientsTest {
     private static final int PAIRS = 10_000;
-    private static final int AT_ONCE = 100;
+    private static final int BATCH = 100;
     private static final int FIRST_PORT = 20_000;
 
     private final RealFarm farm;
@@ -40,63 +40,62 @@ class ManyClientsTest {
     }
 
     /** For each pair, the name of the server that answers. */
-    private String[] ask() throws IOException {
+    private String[] query() throws IOException {
         return farm.hosts.in(
                 "c",
                 () -> {
                     var answers = new String[PAIRS];
-                    for (int first = 0; first < PAIRS; first += AT_ONCE) {
-                        ask(first, answers);
+                    for (int first = 0; first < PAIRS; first += BATCH) {
+                        query(first, answers);
                     }
                     return answers;
                 });
     }
 
-    private static void ask(int first, String[] answers) throws Exception {
+    private static void query(int first, String[] answers) throws Exception {
         var sockets = new ArrayList<DatagramChannel>();
-        for (int i = 0; i < AT_ONCE; i++) {
+        for (int i = 0; i < BATCH; i++) {
             var socket = DatagramChannel.open(StandardProtocolFamily.INET);
             String own = Hosts.client(1 + (first + i) % Hosts.CLIENTS, false);
             int port = FIRST_PORT + first + i;
             socket.bind(new InetSocketAddress(InetAddress.getByName(own), port));
-            socket.connect(new InetSocketAddress(RealFarm.FOUR, Server.PORT));
+            socket.connect(new InetSocketAddress(RealFarm.VIP4, Server.PORT));
             socket.configureBlocking(false);
             socket.write(ByteBuffer.allocate(1));
             sockets.add(socket);
         }
-        for (int i = 0; i < AT_ONCE; i++) {
+        for (int i = 0; i < BATCH; i++) {
             int pair = first + i;
             DatagramChannel socket = sockets.get(i);
-            Hosts.await("an answer to " + pair, () -> heard(socket, answers, pair));
+            Hosts.await("an answer to " + pair, () -> receive(socket, answers, pair));
         }
         for (DatagramChannel socket : sockets) {
-            assertThat(heard(socket, new String[1], 0)).as("a second answer").isFalse();
+            assertThat(receive(socket, new String[1], 0)).as("a second answer").isFalse();
             socket.close();
         }
     }
 
-    private static boolean heard(DatagramChannel socket, String[] answers, int pair)
+    private static boolean receive(DatagramChannel socket, String[] answers, int pair)
             throws IOException {
         ByteBuffer answer = ByteBuffer.allocate(10);
-        boolean heard = socket.read(answer) > 0;
-        if (heard) {
+        boolean received = socket.read(answer) > 0;
+        if (received) {
             answers[pair] = new String(answer.array(), 0, 2, StandardCharsets.US_ASCII);
         }
-        return heard;
+        return received;
     }
 
-    /**
-     * Each server must answer as many pairs as its buckets say, within four standard deviations. A
-     * pair meets each of the 256 buckets with the same chance.
-     */
-    private static void sharedAsOwned(String[] answers, List<Server> servers) throws IOException {
+    /** Allows four standard deviations, assuming that pairs hash uniformly to the 256 buckets. */
+    private static void assertSharesMatchBuckets(String[] answers, List<Server> servers)
+            throws IOException {
         for (Server each : servers) {
-            double chance = Server.share(each.owners(), each) / 256.0;
+            double probability = Server.share(each.owners(), each) / 256.0;
             long answered = Arrays.stream(answers).filter(each.name::equals).count();
             assertThat((double) answered)
                     .as(each.name)
                     .isCloseTo(
-                            PAIRS * chance, within(4 * Math.sqrt(PAIRS * chance * (1 - chance))));
+                            PAIRS * probability,
+                            within(4 * Math.sqrt(PAIRS * probability * (1 - probability))));
         }
     }
 
@@ -105,7 +104,7 @@ class ManyClientsTest {
         for (int i = 1; i <= 3; i++) {
             var server = new Server(farm.hosts, "s" + i);
             server.start(config);
-            server.answerDatagrams(RealFarm.FOUR);
+            server.answerDatagrams(RealFarm.VIP4);
             servers.add(server);
         }
         return servers;
@@ -114,12 +113,12 @@ class ManyClientsTest {
     @Test
     void only_the_clients_of_a_dead_node_move_and_come_back() throws Exception {
         List<Server> servers = start(RealFarm.config("vmac_directed"));
-        RealFarm.agree(servers);
-        String[] all = ask();
-        sharedAsOwned(all, servers);
+        RealFarm.awaitShares(servers);
+        String[] all = query();
+        assertSharesMatchBuckets(all, servers);
         farm.hosts.cable("s2", false);
-        RealFarm.agree(List.of(servers.getFirst(), servers.getLast()));
-        String[] without = ask();
+        RealFarm.awaitShares(List.of(servers.getFirst(), servers.getLast()));
+        String[] without = query();
         for (int pair = 0; pair < PAIRS; pair++) {
             if (all[pair].equals("s2")) {
                 assertThat(without[pair]).isNotEqualTo("s2");
@@ -128,16 +127,15 @@ class ManyClientsTest {
             }
         }
         farm.hosts.cable("s2", true);
-        RealFarm.agree(servers);
-        assertThat(ask()).isEqualTo(all);
+        RealFarm.awaitShares(servers);
+        assertThat(query()).isEqualTo(all);
     }
 
-    /**
-     * Shares are in hundredths. A node that is 64 times as strong as the others gets everything.
-     */
+    /** Shares are percentages. A node with 64 times the weight of the others gets everything. */
     @ParameterizedTest
     @CsvSource({"3, 1, 1, 60, 20, 20", "1, 64, 4096, 0, 0, 100"})
-    void powers_count(int p1, int p2, int p3, int s1, int s2, int s3) throws Exception {
+    void traffic_follows_the_weights(int p1, int p2, int p3, int s1, int s2, int s3)
+            throws Exception {
         var hosts = new StringBuilder("<group name=\"web\"><cluster>");
         int[] power = {p1, p2, p3};
         for (int i = 0; i < 3; i++) {
@@ -155,6 +153,6 @@ class ManyClientsTest {
                     "the share of " + server.name,
                     () -> percent.equals(server.resources.get("farm.web_0")));
         }
-        sharedAsOwned(ask(), servers);
+        assertSharesMatchBuckets(query(), servers);
     }
 }

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 
 /** A farm of up to three servers behind one IPv4 and one IPv6 address, and its clients. */
 final class RealFarm implements AutoCloseable {
-    static final String FOUR = "10.77.0.100";
-    static final String SIX = "fd77::100";
+    static final String VIP4 = "10.77.0.100";
+    static final String VIP6 = "fd77::100";
 
     final Hosts hosts;
 
@@ -52,24 +52,24 @@ final class RealFarm implements AutoCloseable {
         return server;
     }
 
-    /** Starts so many servers, and waits until all agree on their shares. */
+    /** Starts the servers and waits until they agree on their shares. */
     List<Server> servers(int count, String type) throws Exception {
         var servers = new ArrayList<Server>();
         for (int i = 1; i <= count; i++) {
             servers.add(server("s" + i, type));
         }
-        agree(servers);
+        awaitShares(servers);
         return servers;
     }
 
-    /** Waits until these servers share all the traffic, and have said so. */
-    static void agree(List<Server> members) throws Exception {
+    /** Waits until these servers share all the traffic and have reported their shares. */
+    static void awaitShares(List<Server> members) throws Exception {
         for (Server each : members) {
-            Hosts.await("the shares on " + each.name, () -> agrees(each, members));
+            Hosts.await("the shares on " + each.name, () -> hasShares(each, members));
         }
     }
 
-    static boolean agrees(Server server, List<Server> members) throws IOException {
+    static boolean hasShares(Server server, List<Server> members) throws IOException {
         String owners = server.owners();
         for (Server member : members) {
             if (Server.share(owners, member) < 256 / members.size()) {
@@ -85,53 +85,53 @@ final class RealFarm implements AutoCloseable {
      * answered.
      */
     Map<Socket, String> connectAll() throws Exception {
-        var held = new LinkedHashMap<Socket, String>();
+        var connections = new LinkedHashMap<Socket, String>();
         for (int client = 1; client <= Hosts.CLIENTS; client++) {
-            for (boolean six : new boolean[] {false, true}) {
-                Socket socket = connect(client, six);
-                held.put(socket, name(socket));
+            for (boolean ipv6 : new boolean[] {false, true}) {
+                Socket socket = connect(client, ipv6);
+                connections.put(socket, name(socket));
             }
         }
-        return held;
+        return connections;
     }
 
     /** Counts for each server the connections that still get an answer. */
-    static Map<String, Integer> living(Map<Socket, String> held) {
-        var living = new TreeMap<String, Integer>();
-        held.forEach(
+    static Map<String, Integer> countWorking(Map<Socket, String> connections) {
+        var working = new TreeMap<String, Integer>();
+        connections.forEach(
                 (socket, server) -> {
                     try {
                         socket.getOutputStream().write(7);
                         boolean answers = socket.getInputStream().read() == 7;
-                        living.merge(server, answers ? 1 : 0, Integer::sum);
+                        working.merge(server, answers ? 1 : 0, Integer::sum);
                     } catch (IOException broken) {
-                        living.merge(server, 0, Integer::sum);
+                        working.merge(server, 0, Integer::sum);
                     }
                 });
-        return living;
+        return working;
     }
 
-    static Map<String, Integer> count(Map<Socket, String> held) {
+    static Map<String, Integer> count(Map<Socket, String> connections) {
         var count = new TreeMap<String, Integer>();
-        held.values().forEach(server -> count.merge(server, 1, Integer::sum));
+        connections.values().forEach(server -> count.merge(server, 1, Integer::sum));
         return count;
     }
 
     /** Connects from the address of a client. The server sends its name first. */
-    Socket connect(int client, boolean six) throws IOException {
-        return connect(client, six, 0);
+    Socket connect(int client, boolean ipv6) throws IOException {
+        return connect(client, ipv6, 0);
     }
 
     /** Connects from that port; 0 = any. */
-    Socket connect(int client, boolean six, int port) throws IOException {
+    Socket connect(int client, boolean ipv6, int port) throws IOException {
         return hosts.in(
                 "c",
                 () -> {
                     var socket = new Socket();
                     socket.setSoTimeout(5000);
-                    InetAddress own = InetAddress.getByName(Hosts.client(client, six));
+                    InetAddress own = InetAddress.getByName(Hosts.client(client, ipv6));
                     socket.bind(new InetSocketAddress(own, port));
-                    socket.connect(new InetSocketAddress(six ? SIX : FOUR, Server.PORT), 5000);
+                    socket.connect(new InetSocketAddress(ipv6 ? VIP6 : VIP4, Server.PORT), 5000);
                     return socket;
                 });
     }

@@ -27,8 +27,8 @@ import safekit.core.diagnostics.message.LogLine;
 import safekit.core.protocol.wire.ClusterKey;
 
 /**
- * A server of a farm with its traffic, and an application on port 7000. That sends the name of its
- * host and then repeats what it receives.
+ * A farm server with an application on port 7000, which sends its host name and then echoes its
+ * input.
  */
 final class Server implements FarmTraffic.Listener {
     static final int PORT = 7000;
@@ -40,8 +40,8 @@ final class Server implements FarmTraffic.Listener {
     final Map<String, String> resources = new ConcurrentHashMap<>();
     final byte[] key = new byte[ClusterKey.SIZE];
 
-    /** Nodes of the cluster that are no servers of this farm. */
-    String strangers = "";
+    /** The XML of cluster nodes that do not run this farm. */
+    String extraNodes = "";
 
     private final Hosts hosts;
     private final AtomicReference<@Nullable FarmTraffic> traffic = new AtomicReference<>();
@@ -111,12 +111,12 @@ final class Server implements FarmTraffic.Listener {
      *
      * @param lastNode number of the last node in it
      */
-    void in(long otherCluster, int lastNode) {
+    void setCluster(long otherCluster, int lastNode) {
         clusterId = otherCluster;
         nodes = lastNode;
     }
 
-    /** Moves to this cluster without a stop. */
+    /** Switches to the cluster of {@link #setCluster} without stopping. */
     void move(String config) throws Exception {
         hosts.in(
                 name,
@@ -126,7 +126,6 @@ final class Server implements FarmTraffic.Listener {
                 });
     }
 
-    /** Asks whether this configuration would work. */
     void check(String config) throws Exception {
         hosts.in(
                 name,
@@ -143,7 +142,7 @@ final class Server implements FarmTraffic.Listener {
         return answer.get();
     }
 
-    /** Ends as a module does that is stopped. */
+    /** Stops as a module does. */
     void leave() throws Exception {
         var drained = new CompletableFuture<Boolean>();
         traffic().close(() -> drained.complete(true));
@@ -178,7 +177,7 @@ final class Server implements FarmTraffic.Listener {
         for (int i = 1; i <= nodes; i++) {
             cluster.append("<node name=\"s%1$d\" addr=\"10.77.0.1%1$d\"/>".formatted(i));
         }
-        String end = strangers + "</lan></lans></cluster>";
+        String end = extraNodes + "</lan></lans></cluster>";
         ClusterConfig nodes =
                 requireNonNull(ClusterReader.read("cluster.xml", cluster + end).value());
         var resolved = new TreeMap<String, InetAddress>();

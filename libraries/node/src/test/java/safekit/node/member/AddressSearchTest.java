@@ -15,25 +15,25 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AddressSearchTest {
-    private static final InetSocketAddress HERE = new InetSocketAddress(4803);
-    private static final List<LanRoutes> FIRST = with(1);
-    private static final List<LanRoutes> ALL = with(1, 2);
+    private static final InetSocketAddress ADDRESS = new InetSocketAddress(4803);
+    private static final List<LanRoutes> FIRST = routesTo(1);
+    private static final List<LanRoutes> ALL = routesTo(1, 2);
 
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger lookups = new AtomicInteger();
 
-    private static List<LanRoutes> with(Integer... peers) {
-        Map<Integer, InetSocketAddress> there =
-                Stream.of(peers).collect(Collectors.toMap(each -> each, _ -> HERE));
-        return List.of(new LanRoutes(0, HERE, there));
+    private static List<LanRoutes> routesTo(Integer... peers) {
+        Map<Integer, InetSocketAddress> addresses =
+                Stream.of(peers).collect(Collectors.toMap(each -> each, _ -> ADDRESS));
+        return List.of(new LanRoutes(0, ADDRESS, addresses));
     }
 
-    /** Stands for a name server that fails for a while and then knows only the second node. */
-    private List<LanRoutes> answer(Collection<String> missing) {
+    /** Simulates a name server that fails for a while and then resolves only the second node. */
+    private List<LanRoutes> lookUp(Collection<String> missing) {
         missing.addAll(List.of("a name"));
-        return switch (asked.incrementAndGet()) {
+        return switch (lookups.incrementAndGet()) {
             case 1 -> FIRST;
             case 2 -> List.of();
-            case 3 -> with(2);
+            case 3 -> routesTo(2);
             default -> {
                 missing.clear();
                 yield ALL;
@@ -42,10 +42,10 @@ class AddressSearchTest {
     }
 
     @Test
-    void who_is_known_is_told_at_once_and_stays_and_the_others_follow() throws Exception {
-        BlockingQueue<List<LanRoutes>> told = new LinkedBlockingQueue<>();
-        new AddressSearch("names", new AddressBook(this::answer), told::add).start();
-        assertThat(told.poll(120, TimeUnit.SECONDS)).isEqualTo(FIRST);
-        assertThat(told.poll(120, TimeUnit.SECONDS)).isEqualTo(ALL);
+    void addresses_are_reported_as_they_resolve_and_survive_dns_failures() throws Exception {
+        BlockingQueue<List<LanRoutes>> reported = new LinkedBlockingQueue<>();
+        new AddressSearch("names", new AddressBook(this::lookUp), reported::add).start();
+        assertThat(reported.poll(120, TimeUnit.SECONDS)).isEqualTo(FIRST);
+        assertThat(reported.poll(120, TimeUnit.SECONDS)).isEqualTo(ALL);
     }
 }

@@ -36,7 +36,7 @@ class LanRoutesTest {
     }
 
     @Test
-    void a_node_speaks_from_its_own_address_to_those_whose_address_is_known() {
+    void routes_use_the_local_address_and_omit_unresolved_peers() {
         var missing = new ArrayList<String>();
         InetSocketAddress one = socket("127.0.0.1");
         assertThat(of(0, missing))

@@ -20,12 +20,12 @@ import safekit.core.protocol.wire.Identity;
 import safekit.core.protocol.wire.Kind;
 
 class MembershipTransportTest {
-    private static final int TURNS = 5;
+    private static final int TICKS = 5;
 
     private final InetSocketAddress own;
-    private final AtomicInteger deaf = new AtomicInteger();
-    private final CountDownLatch first = new CountDownLatch(1);
-    private final CountDownLatch later = new CountDownLatch(TURNS);
+    private final AtomicInteger ticksWithoutSocket = new AtomicInteger();
+    private final CountDownLatch bound = new CountDownLatch(1);
+    private final CountDownLatch ticksAfterChange = new CountDownLatch(TICKS);
     private volatile boolean changed;
 
     MembershipTransportTest() throws IOException {
@@ -35,26 +35,26 @@ class MembershipTransportTest {
         }
     }
 
-    /** Finds out in each turn whether the conversation has its port. */
-    private final class Watch implements MembershipTransport.Listener {
+    /** Checks on each tick whether the transport's port is bound. */
+    private final class PortWatcher implements MembershipTransport.Listener {
         @Override
         public void install(View view, long alive) {}
 
         @Override
-        public void heard(int node, List<Neighbour> interfaces) {}
+        public void onPulse(int node, List<Neighbour> interfaces) {}
 
         @Override
-        public void heard(Envelope message) {}
+        public void onMessage(Envelope message) {}
 
         @Override
-        public void turn(long alive) {
+        public void onTick(long alive) {
             boolean free = isFree();
             if (!free) {
-                first.countDown();
+                bound.countDown();
             }
             if (changed) {
-                deaf.addAndGet(free ? 1 : 0);
-                later.countDown();
+                ticksWithoutSocket.addAndGet(free ? 1 : 0);
+                ticksAfterChange.countDown();
             }
         }
     }
@@ -68,20 +68,20 @@ class MembershipTransportTest {
     }
 
     @Test
-    void who_finds_another_node_goes_on_hearing_the_others() throws Exception {
+    void socket_stays_bound_when_a_route_is_added() throws Exception {
         var settings = new Membership.Settings(0, 3, 20_000_000, 20, 10, false);
         var identity = new Identity(1, 0, Header.nameOf(""), 0, 3);
         var setup = new MembershipTransport.Setup(identity, null, 1, settings);
-        var conversation = new MembershipTransport("test", setup, Kind.TABLE, new Watch());
+        var transport = new MembershipTransport("test", setup, Kind.TABLE, new PortWatcher());
         var second = new InetSocketAddress("127.0.0.2", own.getPort());
         var third = new InetSocketAddress("127.0.0.3", own.getPort());
-        conversation.routes(List.of(new LanRoutes(0, own, Map.of(1, second))));
-        conversation.start();
-        first.await();
-        conversation.routes(List.of(new LanRoutes(0, own, Map.of(1, second, 2, third))));
-        conversation.post(() -> changed = true);
-        later.await();
-        conversation.close();
-        assertThat(deaf).as("turns without a socket").hasValue(0);
+        transport.setRoutes(List.of(new LanRoutes(0, own, Map.of(1, second))));
+        transport.start();
+        bound.await();
+        transport.setRoutes(List.of(new LanRoutes(0, own, Map.of(1, second, 2, third))));
+        transport.post(() -> changed = true);
+        ticksAfterChange.await();
+        transport.close();
+        assertThat(ticksWithoutSocket).as("turns without a socket").hasValue(0);
     }
 }

@@ -33,7 +33,7 @@ class PublicPagesTest {
     @TempDir private Path htdocs;
     private PublicPages pages;
 
-    private static final class Sight implements ModuleStateProvider {
+    private static final class FixedStates implements ModuleStateProvider {
         @Override
         public String node() {
             return "node2";
@@ -54,7 +54,7 @@ class PublicPagesTest {
     @BeforeEach
     void open() throws IOException {
         Files.writeString(htdocs.resolve("mosaic.html"), "the page");
-        pages = PublicPages.open(0, htdocs, new Sight(), () -> WebRoute.NOT_SET_UP);
+        pages = PublicPages.open(0, htdocs, new FixedStates(), () -> WebRoute.NOT_SET_UP);
     }
 
     @AfterEach
@@ -62,8 +62,8 @@ class PublicPagesTest {
         pages.close();
     }
 
-    /** Returns the whole answer. It ends because the server closes the connection. */
-    private String answer(String request) throws IOException {
+    /** Reads the response until the server closes the connection. */
+    private String fetch(String request) throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), pages.port())) {
             socket.getOutputStream()
                     .write((request + " HTTP/1.1\r\nHost: x\r\n\r\n").getBytes(UTF_8));
@@ -83,31 +83,32 @@ class PublicPagesTest {
         "../prim, 404",
         "'', 404"
     })
-    void a_module_is_ready_where_it_serves(String module, int status) throws IOException {
+    void health_check_succeeds_only_for_an_active_and_ready_module(String module, int status)
+            throws IOException {
         String path = "/var/modules/" + module + "/ready.txt";
-        assertThat(answer("GET " + path))
+        assertThat(fetch("GET " + path))
                 .startsWith("HTTP/1.1 " + status)
                 .endsWith(status == Page.OK ? "\r\n\r\nOK" : "\r\n\r\nNOT FOUND");
-        assertThat(answer("HEAD " + path)).startsWith("HTTP/1.1 " + status).endsWith("\r\n\r\n");
-        assertThat(answer("GET " + path)).containsIgnoringCase("cache-control: no-store");
-        assertThat(answer("GET " + path).contains("X-start-epoch: 1234"))
+        assertThat(fetch("HEAD " + path)).startsWith("HTTP/1.1 " + status).endsWith("\r\n\r\n");
+        assertThat(fetch("GET " + path)).containsIgnoringCase("cache-control: no-store");
+        assertThat(fetch("GET " + path).contains("X-start-epoch: 1234"))
                 .isEqualTo(status == Page.OK);
     }
 
     @Test
-    void nothing_can_be_changed_or_found_elsewhere() throws IOException {
-        assertThat(answer("DELETE /var/modules/prim/ready.txt")).startsWith("HTTP/1.1 405");
-        assertThat(answer("GET /var/modules/prim/other.txt")).startsWith("HTTP/1.1 404");
-        assertThat(answer("GET /safekit/../mosaic.html")).startsWith("HTTP/1.1 404");
-        assertThat(answer("GET /")).startsWith("HTTP/1.1 503");
+    void other_methods_and_paths_are_rejected() throws IOException {
+        assertThat(fetch("DELETE /var/modules/prim/ready.txt")).startsWith("HTTP/1.1 405");
+        assertThat(fetch("GET /var/modules/prim/other.txt")).startsWith("HTTP/1.1 404");
+        assertThat(fetch("GET /safekit/../mosaic.html")).startsWith("HTTP/1.1 404");
+        assertThat(fetch("GET /")).startsWith("HTTP/1.1 503");
     }
 
     @Test
-    void a_tile_names_the_node_and_repeats_nothing_of_the_request() throws IOException {
-        assertThat(answer("GET /safekit/mosaic.html")).endsWith("the page");
-        assertThat(answer("GET /safekit/mosaic-tile?module=up&tile=3"))
+    void tile_names_the_node_and_does_not_echo_the_request() throws IOException {
+        assertThat(fetch("GET /safekit/mosaic.html")).endsWith("the page");
+        assertThat(fetch("GET /safekit/mosaic-tile?module=up&tile=3"))
                 .contains("<div>node2</div>", "hsl(217 ");
-        assertThat(answer("GET /safekit/mosaic-tile?module=%3Cscript%3E"))
+        assertThat(fetch("GET /safekit/mosaic-tile?module=%3Cscript%3E"))
                 .contains("node2<br>", "not ready")
                 .doesNotContain("script");
     }

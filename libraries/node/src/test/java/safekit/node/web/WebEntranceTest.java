@@ -30,7 +30,7 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import tools.jackson.jr.ob.JSON;
 
-/** Port 9010 in front of a small server, which stands for the web service. */
+/** Port 9010 in front of a stub of the web service. */
 class WebEntranceTest {
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private static final String PROBE = "GET /var/modules/db/ready.txt";
@@ -144,7 +144,7 @@ class WebEntranceTest {
         return send(request, "Host: node1:9010\r\n\r\n");
     }
 
-    private static String all(Socket socket) throws IOException {
+    private static String readAll(Socket socket) throws IOException {
         return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }
 
@@ -158,12 +158,12 @@ class WebEntranceTest {
     }
 
     @Test
-    void before_the_setup_people_get_a_page_and_programs_a_problem() throws IOException {
-        assertThat(all(send("GET /%3Cscript%3E")))
+    void before_setup_browsers_get_html_and_api_clients_get_json() throws IOException {
+        assertThat(readAll(send("GET /%3Cscript%3E")))
                 .startsWith("HTTP/1.1 503")
                 .contains("text/html", "<pre>safekit webservercfg</pre>")
                 .doesNotContain("script");
-        String problem = all(send("POST /api/v1.0/modules"));
+        String problem = readAll(send("POST /api/v1.0/modules"));
         assertThat(problem).startsWith("HTTP/1.1 503").contains("application/problem+json");
         assertThat(JSON.std.mapFrom(problem.substring(problem.indexOf('{'))))
                 .containsEntry("status", 503)
@@ -182,10 +182,10 @@ class WebEntranceTest {
     void a_redirect_leads_only_to_this_node(String header, String host) throws IOException {
         route = new WebRoute.Redirect(9453, List.of("node1.example.com", "fd00::1"));
 
-        assertThat(all(send("POST /a%0d%0ab?c=d%20e", "Host: " + header + "\r\n\r\n")))
+        assertThat(readAll(send("POST /a%0d%0ab?c=d%20e", "Host: " + header + "\r\n\r\n")))
                 .startsWith("HTTP/1.1 307")
                 .contains("Location: https://" + host + ":9453/a%0d%0ab?c=d%20e\r\n");
-        assertThat(all(send(PROBE))).startsWith("HTTP/1.1 200");
+        assertThat(readAll(send(PROBE))).startsWith("HTTP/1.1 200");
     }
 
     @ParameterizedTest
@@ -200,7 +200,7 @@ class WebEntranceTest {
                 "Host: node1:9010|Origin: http://node1:9010|x-relay-token: forged|"
                         + "X-Forwarded-For: forged|X-Forwarded-Host: forged|Forwarded: forged|";
 
-        String answer = all(send("PUT /a%2Fb?c=%26", (headers + body).replace("|", "\r\n")));
+        String answer = readAll(send("PUT /a%2Fb?c=%26", (headers + body).replace("|", "\r\n")));
 
         assertThat(answer)
                 .startsWith("HTTP/1.1 401")
@@ -212,22 +212,22 @@ class WebEntranceTest {
     }
 
     @Test
-    void a_service_that_has_gone_gives_503_and_an_invalid_method_400() throws IOException {
+    void stopped_service_gives_503_and_invalid_method_400() throws IOException {
         useRelay();
-        assertThat(all(send("G(T /"))).startsWith("HTTP/1.1 400");
+        assertThat(readAll(send("G(T /"))).startsWith("HTTP/1.1 400");
         service.stop(0);
-        assertThat(all(send("GET /"))).startsWith("HTTP/1.1 503").contains("webserver status");
+        assertThat(readAll(send("GET /"))).startsWith("HTTP/1.1 503").contains("webserver status");
     }
 
     @Test
-    void a_response_that_breaks_off_does_not_look_complete() throws IOException {
+    void truncated_response_does_not_look_complete() throws IOException {
         useRelay();
         Socket client = send("GET /events");
         readUntil(client, "first\r\n");
 
         service.stop(0);
 
-        assertThat(all(client)).isEmpty();
+        assertThat(readAll(client)).isEmpty();
     }
 
     @Test
@@ -237,13 +237,13 @@ class WebEntranceTest {
             readUntil(send("GET /events"), "first");
         }
 
-        assertThat(all(send("GET /events"))).startsWith("HTTP/1.1 503").contains("Too many");
-        assertThat(all(send(PROBE))).startsWith("HTTP/1.1 200");
+        assertThat(readAll(send("GET /events"))).startsWith("HTTP/1.1 503").contains("Too many");
+        assertThat(readAll(send(PROBE))).startsWith("HTTP/1.1 200");
     }
 
     @Test
     @Tag("slow")
-    void a_client_that_does_not_read_is_dropped_while_a_stream_goes_on() throws Exception {
+    void stalled_client_is_dropped_while_another_stream_continues() throws Exception {
         useRelay();
         Socket reader = send("GET /events");
         readUntil(reader, "first");

@@ -19,7 +19,7 @@ import safekit.node.module.replication.Replication;
 final class ClusterMove {
     private final Module module;
     private final ModuleParts parts;
-    private long used;
+    private long currentId;
     private @Nullable Next next;
     private boolean reading;
 
@@ -39,13 +39,13 @@ final class ClusterMove {
         Next read() throws IOException;
 
         /** The module's other nodes whose heartbeats arrive. */
-        Collection<String> living();
+        Collection<String> livePeers();
     }
 
     /**
      * A cluster into which the module can move.
      *
-     * @param id as in {@link ClusterSeen#applied}
+     * @param id as in {@link ClusterView#applied}
      * @param nodes the module's nodes in it
      * @param before the names that these nodes have in the cluster before
      * @param step makes the move, or fails with the reason; what has not moved is then retried
@@ -54,55 +54,55 @@ final class ClusterMove {
             long id, Collection<String> nodes, Map<String, String> before, Replication.Move step) {}
 
     /**
-     * @param used id of the cluster in which the module began. 0 means that the module needs none;
-     *     then the first one that it hears of is no change
+     * @param currentId the id of the module's initial cluster. 0 means that the module needs none;
+     *     the first reported cluster then does not count as a change
      */
-    ClusterMove(ModuleParts parts, Module module, long used) {
+    ClusterMove(ModuleParts parts, Module module, long currentId) {
         this.parts = parts;
         this.module = module;
-        this.used = used;
+        this.currentId = currentId;
     }
 
     /** Applies safeadmin's view of the cluster, and moves once all reachable nodes are ready. */
-    void seen(ClusterSeen seen) {
-        if (used == 0) {
-            used = seen.applied();
+    void onClusterView(ClusterView view) {
+        if (currentId == 0) {
+            currentId = view.applied();
         }
-        Next to = next;
-        if (seen.applied() == 0 || seen.applied() == used) {
+        Next target = next;
+        if (view.applied() == 0 || view.applied() == currentId) {
             return;
         }
-        if (to == null || to.id() != seen.applied()) {
+        if (target == null || target.id() != view.applied()) {
             if (!reading) {
                 read(_ -> {});
             }
             return;
         }
-        Collection<String> living = module.living();
+        Collection<String> livePeers = module.livePeers();
         var notReady = new TreeSet<String>();
-        for (String node : to.nodes()) {
-            if (living.contains(to.before().getOrDefault(node, node))) {
+        for (String node : target.nodes()) {
+            if (livePeers.contains(target.before().getOrDefault(node, node))) {
                 notReady.add(node);
             }
         }
-        notReady.removeAll(seen.members());
+        notReady.removeAll(view.members());
         // Unreachable nodes must still understand the others when the network is back.
-        notReady.addAll(seen.behind());
-        notReady.retainAll(to.nodes());
+        notReady.addAll(view.behind());
+        notReady.retainAll(target.nodes());
         if (notReady.isEmpty()) {
-            move(to);
+            move(target);
         }
     }
 
     /** The newest cluster id that the module can use. Reporting it is a promise to move there. */
-    long reach() {
-        return next == null ? used : next.id();
+    long newestUsableId() {
+        return next == null ? currentId : next.id();
     }
 
-    private void move(Next to) {
+    private void move(Next target) {
         try {
-            to.step().make();
-            used = to.id();
+            target.step().make();
+            currentId = target.id();
             parts.updateSoon();
             parts.journal().write(Message.CLUSTER_USED.line());
         } catch (IOException refused) {
@@ -125,25 +125,25 @@ final class ClusterMove {
                 () -> {
                     try {
                         Next found = module.read();
-                        parts.post(() -> found(found, "", before, answer));
+                        parts.post(() -> onRead(found, "", before, answer));
                     } catch (IOException unusable) {
-                        String why = "" + unusable.getMessage();
-                        parts.post(() -> found(null, why, before, answer));
+                        String reason = "" + unusable.getMessage();
+                        parts.post(() -> onRead(null, reason, before, answer));
                     }
                 });
     }
 
-    private void found(@Nullable Next found, String why, int before, Consumer<String> answer) {
+    private void onRead(@Nullable Next found, String reason, int before, Consumer<String> answer) {
         reading = false;
         next = found == null || before != configChanges ? next : found;
-        logObstacle(why);
-        answer.accept(why);
+        logObstacle(reason);
+        answer.accept(reason);
     }
 
-    private void logObstacle(String why) {
-        if (!why.isEmpty() && !why.equals(obstacle)) {
-            parts.journal().write(Message.CLUSTER_NOT_USED.line(why));
+    private void logObstacle(String reason) {
+        if (!reason.isEmpty() && !reason.equals(obstacle)) {
+            parts.journal().write(Message.CLUSTER_NOT_USED.line(reason));
         }
-        obstacle = why;
+        obstacle = reason;
     }
 }

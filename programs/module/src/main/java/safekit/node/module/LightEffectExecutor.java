@@ -146,7 +146,7 @@ final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Mac
             case Work.TakeAddresses _ -> traffic().claim();
             case Work.OpenTraffic _ -> {
                 traffic().open();
-                await(traffic()::joined);
+                await(traffic()::whenJoined);
             }
             case Work.CloseTraffic _ -> await(traffic()::close);
             case Work.DropAddresses _ -> traffic().drop();

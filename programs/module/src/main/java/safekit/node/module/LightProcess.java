@@ -60,13 +60,13 @@ final class LightProcess implements ModuleProcess {
         differences = new DifferenceLog(journal);
         traffic = first == null ? null : FarmTraffic.start(first, new FromTraffic());
         if (traffic != null) {
-            parts.missedOnlyIf(() -> !traffic.holdsBack());
+            parts.missedOnlyIf(() -> !traffic.hasWithdrawnAddresses());
         }
         if (first != null) {
-            parts.showEncryption(first.conversation().key() != null);
+            parts.showEncryption(first.transport().key() != null);
         }
         executor = new LightEffectExecutor(parts, loop, config, traffic, reboot);
-        long id = first == null ? 0 : first.conversation().identity().cluster();
+        long id = first == null ? 0 : first.transport().identity().cluster();
         ClusterConfig used = first == null ? null : ActiveCluster.read(home.home()).config();
         cluster = new ClusterMove(parts, new InCluster(used), id);
     }
@@ -113,11 +113,11 @@ final class LightProcess implements ModuleProcess {
     }
 
     @Override
-    public void seen(ClusterSeen seen) {
-        cluster.seen(seen);
+    public void onClusterView(ClusterView view) {
+        cluster.onClusterView(view);
         if (traffic != null) {
-            var all = new ArrayList<>(seen.warnings());
-            all.addAll(seen.differences().values());
+            var all = new ArrayList<>(view.warnings());
+            all.addAll(view.differences().values());
             differences.seen(all, System.nanoTime());
         }
     }
@@ -177,7 +177,7 @@ final class LightProcess implements ModuleProcess {
             FarmSetup next = farmSetup(moves + 1);
             next.requireAddresses();
             return new ClusterMove.Next(
-                    next.conversation().identity().cluster(),
+                    next.transport().identity().cluster(),
                     next.nodes(),
                     ClusterChange.of(before, applied.config()).staying(),
                     () -> move(next, applied.config()));
@@ -185,14 +185,14 @@ final class LightProcess implements ModuleProcess {
 
         private void move(FarmSetup next, ClusterConfig config) throws IOException {
             Objects.requireNonNull(traffic).move(next);
-            parts.showEncryption(next.conversation().key() != null);
+            parts.showEncryption(next.transport().key() != null);
             used = config;
             moves++;
         }
 
         @Override
-        public List<String> living() {
-            return traffic == null ? List.of() : traffic.living();
+        public List<String> livePeers() {
+            return traffic == null ? List.of() : traffic.livePeers();
         }
     }
 

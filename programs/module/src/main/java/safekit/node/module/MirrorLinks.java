@@ -140,7 +140,7 @@ final class MirrorLinks implements ClusterMove.Module {
     }
 
     @Override
-    public List<String> living() {
+    public List<String> livePeers() {
         return executor.state().hearsPeer() ? List.of(setup.peerName()) : List.of();
     }
 
@@ -305,7 +305,7 @@ final class MirrorLinks implements ClusterMove.Module {
     }
 
     /** Receives safeadmin's explanation of why the peer rejects this node's heartbeats. */
-    void seen(ClusterSeen cluster) {
+    void onClusterView(ClusterView cluster) {
         difference = cluster.differences().getOrDefault(setup.peerName(), "");
         if (!difference.isEmpty()) {
             heartbeatRejected(difference);

@@ -136,11 +136,11 @@ final class MirrorProcess implements ModuleProcess {
     }
 
     @Override
-    public void seen(ClusterSeen seen) {
-        executor.sync().clusterSeen(seen.others());
-        cluster.seen(seen);
-        links.seen(seen);
-        differences.seen(seen.warnings(), System.nanoTime());
+    public void onClusterView(ClusterView view) {
+        executor.sync().clusterSeen(view.others());
+        cluster.onClusterView(view);
+        links.onClusterView(view);
+        differences.seen(view.warnings(), System.nanoTime());
     }
 
     @Override

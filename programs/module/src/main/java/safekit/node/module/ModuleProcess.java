@@ -41,7 +41,7 @@ interface ModuleProcess {
     EffectExecutor executor();
 
     /** Takes what safeadmin knows of the cluster. */
-    void seen(ClusterSeen cluster);
+    void onClusterView(ClusterView cluster);
 
     /** The reply to a liveness check: a mirror's phase or {@code -}, state, substate and more. */
     String pulse();

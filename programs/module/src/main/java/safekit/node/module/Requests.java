@@ -97,7 +97,7 @@ final class Requests {
                 case ModuleCommandCodec.VERB -> submitCommand(words, answer);
                 case "pulse" -> {
                     if (words.size() > 1) { // Commands ask too, and know nothing of the cluster.
-                        module.seen(ClusterSeen.of(words));
+                        module.onClusterView(ClusterView.of(words));
                     }
                     answer.complete(Answer.ok(pulseReply()));
                 }
@@ -126,7 +126,7 @@ final class Requests {
     private String pulseReply() {
         var text = new StringBuilder(module.pulse());
         text.append(parts.recovery().servesClients() ? "" : " failing");
-        text.append(" cluster=").append(Long.toHexString(module.cluster().reach()));
+        text.append(" cluster=").append(Long.toHexString(module.cluster().newestUsableId()));
         text.append(" epoch=").append(parts.windows().startEpoch()).append('\n');
         text.append(module.condition().print()).append('\n');
         for (Problem problem : parts.problems().all()) {

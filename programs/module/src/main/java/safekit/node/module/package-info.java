@@ -10,7 +10,7 @@
  *   <li>{@link safekit.node.module.Main}, {@link safekit.node.order.ModuleStart}: the process
  *   <li>{@code ModuleProcess}: one running module, a {@code MirrorProcess} or a {@code
  *       LightProcess}; {@code ModuleParts}: what both have
- *   <li>{@code ClusterMove}: how it comes to another cluster while it runs; {@code ClusterSeen}:
+ *   <li>{@code ClusterMove}: how it comes to another cluster while it runs; {@code ClusterView}:
  *       what safeadmin says of it
  *   <li>{@code ModuleLoop}: mailbox and thread of decisions
  *   <li>{@code MirrorEffectExecutor}, {@code LightEffectExecutor}: the state machine, and what

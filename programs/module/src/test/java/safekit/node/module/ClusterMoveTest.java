@@ -38,7 +38,7 @@ final class ClusterMoveTest {
     }
 
     @Test
-    void both_move_when_both_have_it_and_neither_misses_the_other() throws Exception {
+    void both_nodes_switch_together_without_a_heartbeat_timeout() throws Exception {
         Twins[] twins = Twins.pair();
         try (var node1 = node("node1", twins[0]);
                 var node2 = node("node2", twins[1])) {
@@ -64,7 +64,7 @@ final class ClusterMoveTest {
     }
 
     @Test
-    void a_pair_goes_on_when_its_second_node_gets_another_name() throws Exception {
+    void pair_keeps_running_when_the_secondary_is_renamed() throws Exception {
         Twins[] twins = Twins.pair();
         try (var node1 = node("node1", twins[0]);
                 var node2 = node("node2", twins[1])) {
@@ -74,7 +74,7 @@ final class ClusterMoveTest {
             node2.awaitState("SECOND Ready");
             String id = apply(node1, "renamed");
             assertThat(node1.ask("cluster")).isEqualTo(Requests.Answer.ok(""));
-            // It waits for node2, which it hears, and which has not that name yet.
+            // node1 waits for node2, which is reachable but has not been renamed yet.
             assertThat(node1.ask("pulse", "up", id, "node1").text()).startsWith("PRIMARY");
             assertThat(apply(node2, "renamed")).isEqualTo(id);
             assertThat(node2.ask("cluster").code()).isZero();
@@ -91,7 +91,7 @@ final class ClusterMoveTest {
     }
 
     @Test
-    void nobody_moves_while_the_module_of_the_other_node_cannot() throws Exception {
+    void node_does_not_switch_while_its_peer_is_behind() throws Exception {
         Twins[] twins = Twins.pair();
         try (var node1 = node("node1", twins[0])) {
             node1.start(1, Command.prim);
@@ -101,7 +101,7 @@ final class ClusterMoveTest {
                     .contains(" cluster=" + before + " ");
             String id = apply(node1, "node2");
             assertThat(node1.ask("cluster").code()).isZero();
-            // The peer is not heard, but the module runs there.
+            // The peer sends no heartbeats, but the module is running there.
             assertThat(node1.ask("pulse", "up", id, "node1", "!node2").text())
                     .contains(" cluster=" + id + " ");
             node1.ask("printe", "it can move too");
@@ -112,16 +112,16 @@ final class ClusterMoveTest {
     }
 
     @Test
-    void a_pair_with_another_peer_goes_on_as_before_and_says_why() throws Exception {
+    void cluster_with_a_different_peer_is_refused_with_a_reason() throws Exception {
         Twins[] twins = Twins.pair();
         try (var node1 = node("node1", twins[0])) {
             node1.start(1, Command.prim);
             node1.awaitState("ALONE Ready");
             String id = apply(node1, ANOTHER);
-            String why =
+            String reason =
                     "the module runs on node1 with node2; stop it on all its nodes, then start it";
-            assertThat(node1.ask("cluster")).isEqualTo(Requests.Answer.error(why));
-            node1.await("The new cluster configuration is not used yet: " + why);
+            assertThat(node1.ask("cluster")).isEqualTo(Requests.Answer.error(reason));
+            node1.await("The new cluster configuration is not used yet: " + reason);
             assertThat(node1.ask("pulse", "up", id, "node1").text()).startsWith("ALONE");
         }
     }

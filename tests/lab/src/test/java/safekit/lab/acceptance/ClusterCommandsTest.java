@@ -19,7 +19,7 @@ class ClusterCommandsTest extends OnTwoNodes {
 
     @Test
     void both_nodes_show_the_same_table() {
-        sameCluster();
+        applySameCluster();
         String confinfo = node1.safekit("cluster", "confinfo").out();
         String date = "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d";
         assertThat(confinfo)
@@ -40,30 +40,30 @@ class ClusterCommandsTest extends OnTwoNodes {
 
     @Test
     void a_node_that_is_off_is_missing_until_it_is_back() {
-        sameCluster();
+        applySameCluster();
         node2.host().powerOff();
-        misses(node1, "node2 is not listed: no heartbeat is received from it");
+        awaitUnreachable(node1, "node2 is not listed: no heartbeat is received from it");
         node2.boot();
-        seesBoth(node1);
-        seesBoth(node2);
+        awaitBothListed(node1);
+        awaitBothListed(node2);
     }
 
     @Test
-    void another_key_counts_from_the_next_configuration_on_and_separates_nodes() {
-        sameCluster();
+    void new_key_takes_effect_when_applied_and_separates_nodes() {
+        applySameCluster();
         assertThat(node1.safekit("cluster", "genkey").out())
                 .startsWith("The key is used when it is applied: run safekit cluster config ");
-        seesBoth(node1);
+        awaitBothListed(node1);
         apply(node1, "cluster/cluster.zip");
-        misses(node1, "node2 is not listed: it has another cluster configuration or key");
-        misses(node2, "node1 is not listed: it has another cluster configuration or key");
-        apply(node2, copied(node1));
-        seesBoth(node1);
-        seesBoth(node2);
+        awaitUnreachable(node1, "node2 is not listed: it has another cluster configuration or key");
+        awaitUnreachable(node2, "node1 is not listed: it has another cluster configuration or key");
+        apply(node2, copyZipToNode2(node1));
+        awaitBothListed(node1);
+        awaitBothListed(node2);
         node1.safekit("cluster", "delkey").orThrow();
         apply(node1, "cluster/cluster.zip");
-        apply(node2, copied(node1));
-        seesBoth(node1);
+        apply(node2, copyZipToNode2(node1));
+        awaitBothListed(node1);
         pair.paired();
         Outcome running = node1.safekit("cluster", "config", "" + zip(node1));
         assertThat(running.out())
@@ -74,40 +74,39 @@ class ClusterCommandsTest extends OnTwoNodes {
     }
 
     @Test
-    void names_are_resolved_as_soon_as_they_can_be_and_anew_with_each_configuration() {
-        sameCluster();
+    void name_resolution_is_retried_and_repeated_for_each_configuration() {
+        applySameCluster();
         node1.sh("cp " + zip(node1) + " addresses.zip").orThrow();
         node1.sh(
                         "sed -E 's/addr=\"([0-9]+).([0-9]+).([0-9]+).([0-9]+)/addr=\"h\\1-\\2-\\3-\\4/' "
                                 + zip(node1).replace(".zip", ".xml")
                                 + " > names.xml")
                 .orThrow();
-        names(node1, node1);
-        names(node2, node1, node2);
+        writeHostsFile(node1, node1);
+        writeHostsFile(node2, node1, node2);
         Outcome applied = node1.safekit("cluster", "config", disk(node1, "names.xml"));
         assertThat(applied.exit()).isZero();
         assertThat(applied.err()).contains("warning: h10-77-0-2 cannot be resolved now");
-        apply(node2, copied(node1));
-        String unheard =
+        apply(node2, copyZipToNode2(node1));
+        String oneWay =
                 "node2 is not listed: its heartbeats arrive, but it receives none from this node";
-        misses(node1, unheard);
-        names(node1, node1, node2);
-        seesBoth(node1);
-        seesBoth(node2);
+        awaitUnreachable(node1, oneWay);
+        writeHostsFile(node1, node1, node2);
+        awaitBothListed(node1);
+        awaitBothListed(node2);
         node1.sh("sed 's/^10.77.\\(.\\).2 /10.77.\\1.222 /' /etc/hosts > h; cat h > /etc/hosts")
                 .orThrow();
         apply(node1, "cluster/cluster.zip");
-        misses(node1, unheard);
-        names(node1, node1, node2);
+        awaitUnreachable(node1, oneWay);
+        writeHostsFile(node1, node1, node2);
         apply(node1, "cluster/cluster.zip");
-        seesBoth(node1);
-        seesBoth(node2);
+        awaitBothListed(node1);
+        awaitBothListed(node2);
         apply(node1, disk(node1, "addresses.zip"));
-        apply(node2, copied(node1));
+        apply(node2, copyZipToNode2(node1));
     }
 
-    /** Writes /etc/hosts of a node: the names of these nodes. */
-    private void names(Node on, Node... nodes) {
+    private void writeHostsFile(Node on, Node... nodes) {
         var text = new StringBuilder("127.0.0.1 localhost\n");
         for (Node node : nodes) {
             for (Lan lan : pair.lab().lans()) {
@@ -160,11 +159,11 @@ class ClusterCommandsTest extends OnTwoNodes {
         node1.stop().becomes("STOP NotReady");
     }
 
-    private void sameCluster() {
+    private void applySameCluster() {
         apply(node1, "cluster/cluster.zip");
-        apply(node2, copied(node1));
-        seesBoth(node1);
-        seesBoth(node2);
+        apply(node2, copyZipToNode2(node1));
+        awaitBothListed(node1);
+        awaitBothListed(node2);
     }
 
     private static String zip(Node node) {
@@ -175,30 +174,30 @@ class ClusterCommandsTest extends OnTwoNodes {
         node.safekit("cluster", "config", node.safevar().resolve(zip).toString()).orThrow();
     }
 
-    /** Copies the cluster.zip of a node as an administrator carries it to the other node. */
-    private String copied(Node from) {
+    private String copyZipToNode2(Node from) {
         String text = from.sh("base64 -w0 " + zip(from)).out();
         node2.sh("echo " + text + " | base64 -d > carried.zip").orThrow();
         return node2.host().disk().resolve("carried.zip").toString();
     }
 
-    private static void seesBoth(Node node) {
+    private static void awaitBothListed(Node node) {
         Await.until(
                 node.name() + " sees both nodes",
                 Duration.ofSeconds(30),
                 () -> {
-                    Outcome seen = node.safekit("cluster", "confinfo");
-                    return seen.out().lines().count() == 3 && seen.err().isEmpty();
+                    Outcome confinfo = node.safekit("cluster", "confinfo");
+                    return confinfo.out().lines().count() == 3 && confinfo.err().isEmpty();
                 });
     }
 
-    private static void misses(Node node, String sentence) {
+    private static void awaitUnreachable(Node node, String message) {
         Await.until(
-                node.name() + " tells: " + sentence,
+                node.name() + " tells: " + message,
                 Duration.ofSeconds(30),
                 () -> {
-                    Outcome seen = node.safekit("cluster", "confinfo");
-                    return seen.out().lines().count() == 2 && seen.err().equals(sentence + "\n");
+                    Outcome confinfo = node.safekit("cluster", "confinfo");
+                    return confinfo.out().lines().count() == 2
+                            && confinfo.err().equals(message + "\n");
                 });
     }
 }

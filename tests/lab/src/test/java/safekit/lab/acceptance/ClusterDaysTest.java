@@ -19,14 +19,14 @@ import safekit.lab.product.Node;
 import safekit.lab.product.Servers;
 
 /**
- * The ordinary days of a cluster of three nodes, with a mirror on node1 and node2 and a farm on
- * all: a machine is replaced, leaves, comes, has another name or another address. Everything is
- * typed on node1, in at most five commands, while a client writes.
+ * Routine operations on three nodes, with a mirror on node1 and node2 and a farm on all: replacing,
+ * removing, adding, renaming and readdressing a node. Each takes at most five commands on node1,
+ * while a client writes.
  */
 @Tag("lab")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterDaysTest {
-    private static final int MOST = 5;
+    private static final int MAX_COMMANDS = 5;
     private static final int NOTES = 8080;
     private static final String XML = "var/cluster/cluster.xml";
     private static final String ANY_STATE = "Local state <state>";
@@ -37,7 +37,7 @@ class ClusterDaysTest {
     private Node node1;
     private Node node2;
     private Node node3;
-    private int typed;
+    private int commandCount;
 
     @RegisterExtension final FailureReport report = new FailureReport(this::all);
 
@@ -55,21 +55,21 @@ class ClusterDaysTest {
         node1 = nodes.get(0);
         node2 = nodes.get(1);
         node3 = nodes.get(2);
-        type(join(node2));
+        type(joinCommand(node2));
         // As Notepad saves it: UTF-16, with the line ends of Windows.
         type("sed 's/$/\\r/' %1$s | iconv -t UTF-16 >saved && mv saved %1$s".formatted(XML));
-        type(join(node3));
+        type(joinCommand(node3));
         // A node that is only busy must not count as off.
         type("sed -i 's#<lans#& mlost_count=\"50\" slost_count=\"50\"#' " + XML);
         type("safekit -H '*' -G");
-        wereFewCommands();
+        assertFewCommands();
         type("safekit module install -m farm farm.safe");
         node1.sh("cat >safekit/modules/farm/conf/userconfig.xml <<'END'\n" + farm() + "END")
                 .orThrow();
         FarmModule.scripts().forEach(node1::script);
         type("safekit -H '*' -E farm");
         type("safekit -H '*' start -m farm");
-        wereFewCommands();
+        assertFewCommands();
         type("safekit module install -m notes notes.safe");
         node1.sh(
                         "sed -i -e 's#10.1.0.126#%s#; s#/safekit-notes#%s#; s#<heart>#%s#' %s"
@@ -82,7 +82,7 @@ class ClusterDaysTest {
         type("safekit -H node1,node2 -E notes");
         type("safekit prim -m notes");
         type("safekit -H node2 second -m notes");
-        wereFewCommands();
+        assertFewCommands();
     }
 
     @AfterAll
@@ -102,7 +102,7 @@ class ClusterDaysTest {
 
     /** Types a line on node1. */
     private Outcome attempt(String line) {
-        typed++;
+        commandCount++;
         return node1.sh("safekit() { safekit/safekit \"$@\"; }; " + line);
     }
 
@@ -110,36 +110,37 @@ class ClusterDaysTest {
         return attempt(line).orThrow().out();
     }
 
-    /** The line that a node without a cluster shows. */
-    private static String join(Node node) {
+    private static String joinCommand(Node node) {
         String shown = node.safekit("cluster", "invite").orThrow().out();
         return shown.lines().filter(each -> each.contains("join")).findFirst().orElseThrow();
     }
 
-    /** Does this while a client of the mirror writes. Nothing that it was promised may be lost. */
-    private void underClients(Runnable day) {
+    /**
+     * Runs the operation while a client writes to the mirror. No acknowledged write may be lost.
+     */
+    private void underLoad(Runnable operation) {
         mirror.getFirst().becomes("PRIM Ready");
         mirror.getLast().becomes("SECOND Ready");
         nodes.forEach(node -> node.becomes("UP Ready"));
         all().forEach(Node::mark);
-        typed = 0;
+        commandCount = 0;
         var service = new InetSocketAddress(address(), NOTES);
         try (var client = new NotesClient(servers.lab().client().network(), service)) {
             client.awaitProgress(OnServers.PROGRESS);
-            day.run();
+            operation.run();
             client.awaitProgress(OnServers.PROGRESS);
             client.stop();
-            String held = node1.sh("cat " + node1.replicated() + "/notes.txt").orThrow().out();
-            assertThat(NotesOracle.verify(client.acknowledged(), held).lost()).isEmpty();
+            String stored = node1.sh("cat " + node1.replicated() + "/notes.txt").orThrow().out();
+            assertThat(NotesOracle.verify(client.acknowledged(), stored).lost()).isEmpty();
         }
-        wereFewCommands();
+        assertFewCommands();
         awaitAgreement();
     }
 
     /** Counts the commands since the last call. */
-    private void wereFewCommands() {
-        assertThat(typed).as("commands typed on node1").isLessThanOrEqualTo(MOST);
-        typed = 0;
+    private void assertFewCommands() {
+        assertThat(commandCount).as("commands typed on node1").isLessThanOrEqualTo(MAX_COMMANDS);
+        commandCount = 0;
     }
 
     private void awaitAgreement() {
@@ -151,7 +152,7 @@ class ClusterDaysTest {
 
     /** Two administrators apply the same module at the same time; the first one is held up. */
     @Test
-    void of_two_administrators_one_is_told_who_the_other_is() {
+    void concurrent_configuration_is_refused_and_names_the_other_administrator() {
         String hold = node1.host().disk() + "/hold";
         node1.script(
                 "confcheck",
@@ -187,8 +188,8 @@ class ClusterDaysTest {
         awaitAgreement();
     }
 
-    /** The application on node1 was never stopped, nor that of the farm on these nodes. */
-    private void wentOn(Node... farm) {
+    /** Neither the mirror on node1 nor the farm on these nodes has stopped. */
+    private void assertUninterrupted(Node... farm) {
         mirror.getFirst().neverLogged(OnTwoNodes.STOP_PRIM);
         for (Node node : farm) {
             node.neverLogged(ANY_STATE);
@@ -196,24 +197,24 @@ class ClusterDaysTest {
     }
 
     @Test
-    void an_empty_machine_takes_the_place_of_a_node() {
-        underClients(
+    void empty_machine_replaces_a_node() {
+        underLoad(
                 () -> {
                     node2.host().powerOff();
                     mirror.getFirst().becomes("ALONE Ready");
                     node2.replace();
-                    String next = type(join(node2));
+                    String next = type(joinCommand(node2));
                     next.lines().filter(line -> line.startsWith("    ")).forEach(this::type);
                     mirror.getLast().becomes("SECOND Ready");
                     node2.becomes("UP Ready");
-                    wentOn(node1, node3);
+                    assertUninterrupted(node1, node3);
                 });
         mirror.getFirst().becomes("PRIM Ready");
     }
 
     @Test
-    void a_node_leaves_and_another_one_comes() {
-        underClients(
+    void node_is_removed_and_added_again() {
+        underLoad(
                 () -> {
                     type("sed -i /node3/d " + XML);
                     Outcome refused = attempt("safekit -H '*' -G");
@@ -227,69 +228,69 @@ class ClusterDaysTest {
                     assertThat(type("safekit -H '*' -G --stop-modules"))
                             .contains("node3 has left the cluster");
                     node3.becomes("STOP NotReady");
-                    wereFewCommands();
-                    String next = type(join(node3));
+                    assertFewCommands();
+                    String next = type(joinCommand(node3));
                     next.lines().filter(line -> line.startsWith("    ")).forEach(this::type);
                     node3.becomes("UP Ready");
-                    wentOn(node1, node2);
+                    assertUninterrupted(node1, node2);
                 });
     }
 
     @Test
-    void nodes_get_other_names_and_nothing_stops() {
+    void renaming_nodes_stops_no_module() {
         for (String names :
                 new String[] {
                     "s/\"node2\"/\"db\"/; s/\"node3\"/\"web\"/",
                     "s/\"db\"/\"node2\"/; s/\"web\"/\"node3\"/"
                 }) {
-            underClients(
+            underLoad(
                     () -> {
                         type("sed -i '%s' %s".formatted(names, XML));
                         type("safekit -H '*' -G");
                         all().forEach(node -> node.loggedVerbosely(LiveClusterTest.IN_USE));
-                        wentOn(node1, node2, node3);
+                        assertUninterrupted(node1, node2, node3);
                         mirror.getLast().neverLogged(ANY_STATE);
                     });
         }
     }
 
-    private String away(Node node, boolean there) {
+    private String nodeAddress(Node node, boolean moved) {
         String address = node.host().address(servers.lab().lans().getFirst());
-        return there ? address.replaceFirst("([0-9]+)$", "5$1") : address;
+        return moved ? address.replaceFirst("([0-9]+)$", "5$1") : address;
     }
 
     @Test
-    void a_node_gets_another_address() {
-        for (boolean there : new boolean[] {true, false}) {
-            String second = away(node2, there);
-            String third = away(node3, there);
-            underClients(
+    void node_changes_its_address() {
+        for (boolean moved : new boolean[] {true, false}) {
+            String second = nodeAddress(node2, moved);
+            String third = nodeAddress(node3, moved);
+            underLoad(
                     () -> {
                         // node3 comes back with its new address only. node2 has both for a while.
                         node3.host().powerOff();
                         node3.host().powerOn();
-                        readdress(node3, away(node3, false), third);
+                        readdress(node3, nodeAddress(node3, false), third);
                         node3.boot();
                         node2.sh("ip addr add %s/24 dev eth0".formatted(second)).orThrow();
                         type(
                                 "sed -i 's/\"%s\"/\"%s\"/; s/\"%s\"/\"%s\"/' %s"
                                         .formatted(
-                                                away(node2, !there),
+                                                nodeAddress(node2, !moved),
                                                 second,
-                                                away(node3, !there),
+                                                nodeAddress(node3, !moved),
                                                 third,
                                                 XML));
                         type("safekit -H '*' -G");
                         mirror.getLast()
                                 .loggedVerbosely(LiveClusterTest.IN_USE)
                                 .becomes("SECOND Ready");
-                        // As systemd sets it: other addresses stay when the first one goes.
+                        // systemd's default: keep the other addresses when the first is removed.
                         node2.sh("echo 1 >/proc/sys/net/ipv4/conf/all/promote_secondaries")
                                 .orThrow();
-                        node2.sh("ip addr del %s/24 dev eth0".formatted(away(node2, !there)))
+                        node2.sh("ip addr del %s/24 dev eth0".formatted(nodeAddress(node2, !moved)))
                                 .orThrow();
                         node3.becomes("UP Ready");
-                        wentOn(node1, node2);
+                        assertUninterrupted(node1, node2);
                     });
         }
     }

@@ -13,17 +13,15 @@ import java.util.concurrent.locks.LockSupport;
 import safekit.lab.host.Await;
 import safekit.lab.product.Servers;
 
-/**
- * Clients of a farm that ask for its test page again and again, each time over a new connection.
- */
+/** Clients that repeatedly fetch a farm's test page, each time over a new connection. */
 final class FarmClients implements AutoCloseable {
     private static final int CLIENTS = 4;
 
-    /** The pause between two requests of one client: the nodes need the processors too. */
+    /** The pause between a client's requests, which leaves CPU time for the nodes. */
     private static final long PAUSE_NANOS = 10_000_000;
 
     private static final int PORT = 9010;
-    private static final String QUESTION =
+    private static final String REQUEST =
             "GET /safekit/mosaic-tile?module="
                     + FarmModule.NAME
                     + " HTTP/1.1\r\nHost: farm\r\nConnection: close\r\n\r\n";
@@ -42,13 +40,13 @@ final class FarmClients implements AutoCloseable {
     }
 
     private void run() {
-        int patience = (int) Await.patient(OnServers.PROGRESS).toMillis();
+        int timeout = (int) Await.patient(OnServers.PROGRESS).toMillis();
         while (!ended) {
             long began = System.nanoTime();
             try (var socket = new Socket()) {
-                socket.setSoTimeout(patience);
-                socket.connect(service, patience);
-                socket.getOutputStream().write(QUESTION.getBytes(UTF_8));
+                socket.setSoTimeout(timeout);
+                socket.connect(service, timeout);
+                socket.getOutputStream().write(REQUEST.getBytes(UTF_8));
                 String answer = new String(socket.getInputStream().readAllBytes(), UTF_8);
                 if (answer.contains("<title>node")) {
                     answered.incrementAndGet();
@@ -63,13 +61,12 @@ final class FarmClients implements AutoCloseable {
         }
     }
 
-    /** Waits until each client has asked some more times. */
-    void more() {
+    void awaitProgress() {
         int enough = answered.get() + 20 * CLIENTS;
         Await.until("clients are answered", OnServers.PROGRESS, () -> answered.get() > enough);
     }
 
-    /** What went wrong so far, one line for each failed connection. */
+    /** One line for each failed connection. */
     List<String> failures() {
         return List.copyOf(failures);
     }
@@ -80,7 +77,7 @@ final class FarmClients implements AutoCloseable {
         for (Thread thread : threads) {
             try {
                 thread.join();
-            } catch (InterruptedException hurried) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         }

@@ -39,8 +39,8 @@ class FarmExamplesTest extends OnServers {
             Map.of("intf.10.77.0.0", "up", "ip.10.77.0.200", "up");
     private static final Map<String, List<String>> EVEN =
             Map.of("FarmProto", List.of("34%", "33%", "33%"));
-    private static final int MANY = 40;
-    private static final int PATIENCE_MILLIS = 5000;
+    private static final int REQUESTS = 40;
+    private static final int TIMEOUT_MILLIS = 5000;
 
     private final Map<String, String> scripts = new TreeMap<>();
     private Traces before = new Traces(List.of());
@@ -73,7 +73,7 @@ class FarmExamplesTest extends OnServers {
      *
      * @param shares of the nodes, by group
      */
-    private void runs(
+    private void startExample(
             int example, Map<String, String> withScripts, Map<String, List<String>> shares)
             throws IOException {
         if (started) {
@@ -91,8 +91,8 @@ class FarmExamplesTest extends OnServers {
             assertThat(node.host().processes("sbin/service1")).hasSize(1);
             assertThat(node.host().processes("sleep 4321")).hasSize(1);
             var resources = new TreeMap<>(CHECKED);
-            int place = i;
-            shares.forEach((group, all) -> resources.put("farm." + group + "_0", all.get(place)));
+            int index = i;
+            shares.forEach((group, all) -> resources.put("farm." + group + "_0", all.get(index)));
             Await.until(node.name() + " has " + resources, PROGRESS, () -> has(node, resources));
         }
     }
@@ -103,7 +103,7 @@ class FarmExamplesTest extends OnServers {
                 .allMatch(each -> shown.contains(each.getKey() + " " + each.getValue() + " "));
     }
 
-    private void stopsAndLeavesNothing() {
+    private void stopAndAssertClean() {
         nodes.forEach(Node::stop);
         nodes.forEach(node -> node.becomes("STOP NotReady"));
         started = false;
@@ -118,10 +118,10 @@ class FarmExamplesTest extends OnServers {
     private Set<String> connections(int port) {
         return fromClient(
                 names -> {
-                    for (int i = 0; i < MANY; i++) {
+                    for (int i = 0; i < REQUESTS; i++) {
                         try (var socket = new Socket()) {
-                            socket.setSoTimeout(PATIENCE_MILLIS);
-                            socket.connect(at(port), PATIENCE_MILLIS);
+                            socket.setSoTimeout(TIMEOUT_MILLIS);
+                            socket.connect(at(port), TIMEOUT_MILLIS);
                             names.add(new String(socket.getInputStream().readAllBytes(), UTF_8));
                         }
                     }
@@ -133,9 +133,9 @@ class FarmExamplesTest extends OnServers {
         return fromClient(
                 names -> {
                     try (var socket = new DatagramSocket()) {
-                        socket.setSoTimeout(PATIENCE_MILLIS);
+                        socket.setSoTimeout(TIMEOUT_MILLIS);
                         socket.connect(at(port));
-                        for (int i = 0; i < MANY; i++) {
+                        for (int i = 0; i < REQUESTS; i++) {
                             socket.send(new DatagramPacket(new byte[1], 1));
                             var answer = new DatagramPacket(new byte[10], 10);
                             socket.receive(answer);
@@ -145,52 +145,52 @@ class FarmExamplesTest extends OnServers {
                 });
     }
 
-    private interface Asking {
+    private interface Probe {
         void addTo(Set<String> names) throws IOException;
     }
 
-    private Set<String> fromClient(Asking asking) {
+    private Set<String> fromClient(Probe probe) {
         return servers.lab()
                 .client()
                 .network()
                 .call(
                         () -> {
                             var names = new TreeSet<String>();
-                            asking.addTo(names);
+                            probe.addTo(names);
                             return names;
                         });
     }
 
     @Test
     void one_rule() throws IOException {
-        runs(1, scripts, EVEN);
-        assertThat(servers.answers(MANY)).containsOnlyKeys(ALL);
-        stopsAndLeavesNothing();
+        startExample(1, scripts, EVEN);
+        assertThat(servers.answers(REQUESTS)).containsOnlyKeys(ALL);
+        stopAndAssertClean();
     }
 
     @Test
     void rules_for_tcp() throws IOException {
-        runs(2, scripts, EVEN);
+        startExample(2, scripts, EVEN);
         assertThat(connections(23)).containsExactly(ALL);
         assertThat(connections(389)).containsExactly(ALL);
         assertThat(connections(80))
                 .hasSize(1)
                 .isEqualTo(connections(443))
                 .isEqualTo(connections(8080));
-        stopsAndLeavesNothing();
+        stopAndAssertClean();
     }
 
     @Test
     void rules_for_udp() throws IOException {
-        runs(3, scripts, EVEN);
+        startExample(3, scripts, EVEN);
         assertThat(datagrams(53)).containsExactly(ALL);
         assertThat(datagrams(1645)).containsExactly(ALL);
-        stopsAndLeavesNothing();
+        stopAndAssertClean();
     }
 
     @Test
     void groups_with_powers() throws IOException {
-        runs(
+        startExample(
                 4,
                 scripts,
                 Map.of(
@@ -200,7 +200,7 @@ class FarmExamplesTest extends OnServers {
         for (int port : new int[] {80, 443, 8080}) {
             assertThat(connections(port)).hasSize(1);
         }
-        stopsAndLeavesNothing();
+        stopAndAssertClean();
     }
 
     /**
@@ -209,21 +209,20 @@ class FarmExamplesTest extends OnServers {
     @Test
     void scripts_control_the_traffic() throws IOException {
         var controlling = new TreeMap<>(scripts);
-        controlling.computeIfPresent("start_both", (_, text) -> begun(text) + OPEN);
-        controlling.computeIfPresent("stop_both", (_, text) -> begun(text));
+        controlling.computeIfPresent("start_both", (_, text) -> closingTrafficFirst(text) + OPEN);
+        controlling.computeIfPresent("stop_both", (_, text) -> closingTrafficFirst(text));
         controlling.put(
                 "update", "#!/bin/sh\n[ \"$1\" = UP ] && [ \"$2\" = UP ] && " + OPEN + "exit 0\n");
-        runs(5, controlling, EVEN);
-        assertThat(servers.answers(MANY)).containsOnlyKeys(ALL);
+        startExample(5, controlling, EVEN);
+        assertThat(servers.answers(REQUESTS)).containsOnlyKeys(ALL);
         node1.sh("SAFE=$PWD/safekit SAFEMODULE=farm; export SAFE SAFEMODULE\n" + CLOSE).orThrow();
-        assertThat(servers.answers(MANY)).containsOnlyKeys("node2", "node3");
+        assertThat(servers.answers(REQUESTS)).containsOnlyKeys("node2", "node3");
         node1.order("config");
-        Await.until("node1 is open again", PROGRESS, () -> servers.answers(MANY).size() == 3);
-        stopsAndLeavesNothing();
+        Await.until("node1 is open again", PROGRESS, () -> servers.answers(REQUESTS).size() == 3);
+        stopAndAssertClean();
     }
 
-    /** Adds to a script that it closes the traffic before it does anything else. */
-    private static String begun(String script) {
+    private static String closingTrafficFirst(String script) {
         return script.replaceFirst("\n", "\n" + Matcher.quoteReplacement(CLOSE));
     }
 }

@@ -11,12 +11,12 @@ import safekit.lab.observe.Traces;
 import safekit.lab.product.Node;
 
 /**
- * Farms with less usual settings: an address with a MAC address of its own, powers that make one
- * node stand in for another, a lost interface. All have an IPv4 and an IPv6 address.
+ * Less common farm settings: a virtual MAC address, a standby chain and an interface checker. All
+ * use an IPv4 and an IPv6 address.
  */
 class FarmKindsTest extends OnServers {
     private static final String GROUP = "<group name=\"FarmProto\">";
-    private static final String SIX = "fd77::c8";
+    private static final String VIP6 = "fd77::c8";
 
     FarmKindsTest() {
         super(3, FarmModule.NAME);
@@ -25,30 +25,30 @@ class FarmKindsTest extends OnServers {
     @BeforeAll
     void configure() {
         for (int i = 0; i < nodes.size(); i++) {
-            nodes.get(i).sh(own(i + 1)).orThrow();
+            nodes.get(i).sh(addIpv6Command(i + 1)).orThrow();
         }
-        servers.lab().client().exec("sh", "-c", own(100)).orThrow();
+        servers.lab().client().exec("sh", "-c", addIpv6Command(100)).orThrow();
         servers.configure(config(), FarmModule.scripts());
     }
 
     /** An IPv6 address for a host, because the lans of a lab have IPv4 only. */
-    private static String own(int host) {
+    private static String addIpv6Command(int host) {
         return "ip addr add fd77::%x/64 dev eth0 nodad".formatted(host);
     }
 
     private String config() {
-        String six = "<virtual_addr addr=\"" + SIX + "\" where=\"alias\" check=\"on\"/>";
+        String ipv6 = "<virtual_addr addr=\"" + VIP6 + "\" where=\"alias\" check=\"on\"/>";
         return FarmModule.config(servers.virtualAddress())
-                .replace("</virtual_interface>", six + "</virtual_interface>");
+                .replace("</virtual_interface>", ipv6 + "</virtual_interface>");
     }
 
-    private void configured(String userconfig) {
+    private void reconfigure(String userconfig) {
         servers.allStopped();
         servers.configure(userconfig, FarmModule.scripts());
     }
 
-    private void answeredBy(String... names) {
-        for (String address : List.of(servers.virtualAddress(), SIX)) {
+    private void awaitAnswersFrom(String... names) {
+        for (String address : List.of(servers.virtualAddress(), VIP6)) {
             Await.until(
                     "clients of " + address + " are answered by " + List.of(names),
                     PROGRESS,
@@ -57,13 +57,13 @@ class FarmKindsTest extends OnServers {
     }
 
     @Test
-    void an_invisible_address_has_a_mac_of_its_own_and_each_node_answers_a_ping() {
-        configured(config().replace("vmac_directed", "vmac_invisible"));
+    void invisible_vip_has_a_virtual_mac_and_every_node_answers_pings() {
+        reconfigure(config().replace("vmac_directed", "vmac_invisible"));
         servers.allUp();
-        answeredBy("node1", "node2", "node3");
+        awaitAnswersFrom("node1", "node2", "node3");
         var client = servers.lab().client();
-        for (String address : List.of(servers.virtualAddress(), SIX)) {
-            // ping ends with the first answer to its second packet: by then all to the first came.
+        for (String address : List.of(servers.virtualAddress(), VIP6)) {
+            // ping exits at the first reply to its second request, after all replies to the first.
             String pings = client.exec("ping", "-c", "2", "-w", "5", address).out();
             assertThat(pings.lines().filter(line -> line.contains("icmp_seq=1 "))).hasSize(3);
             assertThat(pings).contains("DUP!");
@@ -72,8 +72,8 @@ class FarmKindsTest extends OnServers {
     }
 
     @Test
-    void powers_that_differ_by_64_make_a_chain() {
-        configured(
+    void weight_ratio_of_64_makes_a_standby_chain() {
+        reconfigure(
                 config().replace(
                                 GROUP,
                                 GROUP
@@ -82,7 +82,7 @@ class FarmKindsTest extends OnServers {
                                         + "<host name=\"node3\" power=\"4096\"/></cluster>"));
         servers.allUp();
         for (int strongest = 3; strongest > 0; strongest--) {
-            answeredBy("node" + strongest);
+            awaitAnswersFrom("node" + strongest);
             for (int node = 1; node <= strongest; node++) {
                 String share = node == strongest ? "100%" : "0%";
                 Node each = nodes.get(node - 1);
@@ -97,7 +97,7 @@ class FarmKindsTest extends OnServers {
 
     @Test
     void a_lost_interface_makes_a_node_wait_and_the_others_serve() {
-        configured(config().replace("<interface check=\"off\">", "<interface check=\"on\">"));
+        reconfigure(config().replace("<interface check=\"off\">", "<interface check=\"on\">"));
         servers.allUp();
         node1.sh("ip link set eth0 down").orThrow();
         node1.becomes("WAIT NotReady")
@@ -105,28 +105,28 @@ class FarmKindsTest extends OnServers {
                         "Resource intf.10.77.0.0 set to down by intfcheck",
                         "Action wait from failover rule interface_failure",
                         STOP_BOTH);
-        answeredBy("node2", "node3");
+        awaitAnswersFrom("node2", "node3");
         // An interface loses its IPv6 addresses when it goes down; the administrator's tools set
         // them again.
-        node1.sh("ip link set eth0 up && " + own(1)).orThrow();
+        node1.sh("ip link set eth0 up && " + addIpv6Command(1)).orThrow();
         node1.becomes("UP Ready");
-        answeredBy("node1", "node2", "node3");
+        awaitAnswersFrom("node1", "node2", "node3");
     }
 
     @Test
-    void a_killed_process_leaves_nothing_and_its_clients_go_to_the_others() {
-        configured(config());
+    void killed_process_is_cleaned_up_and_its_clients_fail_over() {
+        reconfigure(config());
         var before = Traces.of(node1.host());
         servers.allUp();
-        answeredBy("node1", "node2", "node3");
+        awaitAnswersFrom("node1", "node2", "node3");
         node1.script("start_both", "#!/bin/sh\nexec sleep 4321\n");
         node1.order("config");
         node1.host().kill(node1.moduleProcess());
         Await.until(
                 "it starts again", PROGRESS, () -> !node1.host().processes("sleep 4321").isEmpty());
-        answeredBy("node2", "node3");
+        awaitAnswersFrom("node2", "node3");
         node1.order("forcestop").becomes("STOP NotReady");
         assertThat(Traces.of(node1.host()).since(before)).isEmpty();
-        answeredBy("node2", "node3");
+        awaitAnswersFrom("node2", "node3");
     }
 }

@@ -2,7 +2,7 @@ package safekit.lab.acceptance;
 
 import java.util.Map;
 
-/** The farm of the acceptance tests: it shares out port 9010, where each node tells its name. */
+/** The farm of the acceptance tests. It balances port 9010, where each node serves its name. */
 final class FarmModule {
     static final String NAME = "farm";
 

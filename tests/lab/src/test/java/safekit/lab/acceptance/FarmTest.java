@@ -10,7 +10,7 @@ import safekit.lab.host.Await;
 import safekit.lab.host.Cut;
 import safekit.lab.product.Node;
 
-/** The life of a farm: three servers share one address. */
+/** The life cycle of a farm of three servers with one virtual IP address. */
 class FarmTest extends OnServers {
     private static final String ANY_STATE = "Local state <state>";
     private static final String UP = "Local state UP Ready";
@@ -40,17 +40,17 @@ class FarmTest extends OnServers {
         return "farm load: " + buckets + "/256 (group FarmProto_0)";
     }
 
-    private void shares(String first, String second, String third) {
-        List<String> wanted = List.of(first, second, third);
+    private void awaitShares(String first, String second, String third) {
+        List<String> expected = List.of(first, second, third);
         Await.until(
-                "the shares are " + wanted,
+                "the shares are " + expected,
                 PROGRESS,
-                () -> nodes.stream().map(node -> node.resource(SHARE)).toList().equals(wanted));
+                () -> nodes.stream().map(node -> node.resource(SHARE)).toList().equals(expected));
     }
 
-    private void allShare() {
+    private void startAllAndAwaitShares() {
         servers.allServe();
-        shares("34%", "33%", "33%");
+        awaitShares("34%", "33%", "33%");
     }
 
     @Test
@@ -65,12 +65,12 @@ class FarmTest extends OnServers {
             node.loggedVerbosely(membership("node1 node2 node3"), load(node == node1 ? 86 : 85));
             assertThat(servers.isReady(node)).isTrue();
         }
-        shares("34%", "33%", "33%");
+        awaitShares("34%", "33%", "33%");
     }
 
     @Test
     void one_node_stops_and_the_others_stay() {
-        allShare();
+        startAllAndAwaitShares();
         nodes.forEach(Node::mark);
         node2.stop();
         node2.becomes("STOP NotReady").logged("Action stop called by root", STOP_BOTH, STOPPED);
@@ -83,7 +83,7 @@ class FarmTest extends OnServers {
 
     @Test
     void a_restart_runs_the_scripts_and_leaves_the_others_alone() {
-        allShare();
+        startAllAndAwaitShares();
         nodes.forEach(Node::mark);
         node1.order("restart");
         node1.logged(
@@ -98,7 +98,7 @@ class FarmTest extends OnServers {
     }
 
     @Test
-    void each_node_has_the_address_and_clients_know_the_mac_of_one() {
+    void all_nodes_have_the_vip_and_clients_resolve_it_to_one_mac() {
         servers.allStopped();
         nodes.forEach(Node::start);
         nodes.forEach(node -> node.becomes("UP Ready"));
@@ -115,8 +115,8 @@ class FarmTest extends OnServers {
     }
 
     @Test
-    void each_client_is_answered_by_one_node_and_all_nodes_agree_which() {
-        allShare();
+    void all_nodes_agree_on_the_owner_of_each_bucket() {
+        startAllAndAwaitShares();
         SortedMap<String, Integer> answers = servers.answers(600);
         assertThat(answers).containsOnlyKeys("node1", "node2", "node3");
         // 200 on average; 60 are five standard deviations.
@@ -128,8 +128,8 @@ class FarmTest extends OnServers {
     }
 
     @Test
-    void the_last_node_answers_everybody() {
-        allShare();
+    void last_node_serves_all_clients() {
+        startAllAndAwaitShares();
         nodes.forEach(Node::mark);
         node2.stop().becomes("STOP NotReady");
         node3.stop().becomes("STOP NotReady");
@@ -140,8 +140,8 @@ class FarmTest extends OnServers {
     }
 
     @Test
-    void isolated_nodes_answer_everybody_and_share_again_afterwards() {
-        allShare();
+    void isolated_nodes_own_all_buckets_until_the_partition_heals() {
+        startAllAndAwaitShares();
         nodes.forEach(Node::mark);
         for (Node one : nodes) {
             for (Node other : nodes) {
@@ -150,12 +150,12 @@ class FarmTest extends OnServers {
                 }
             }
         }
-        shares("100%", "100%", "100%");
+        awaitShares("100%", "100%", "100%");
         nodes.forEach(node -> node.loggedVerbosely(membership(node.name()), load(256)));
 
         nodes.forEach(Node::mark);
         servers.lab().heal();
-        shares("34%", "33%", "33%");
+        awaitShares("34%", "33%", "33%");
         for (Node node : nodes) {
             node.loggedVerbosely(membership("node1 node2 node3")).neverLogged(ANY_STATE);
         }
@@ -164,7 +164,7 @@ class FarmTest extends OnServers {
 
     @Test
     void the_others_stay_up_when_a_node_is_shut_down() {
-        allShare();
+        startAllAndAwaitShares();
         nodes.forEach(Node::mark);
         node2.endDaemon();
         node2.sh("sync -f .").orThrow(); // This is what the system does when it unmounts its disks.
@@ -179,14 +179,14 @@ class FarmTest extends OnServers {
 
     @Test
     void the_others_take_the_clients_of_a_node_that_loses_power() {
-        allShare();
+        startAllAndAwaitShares();
         nodes.forEach(Node::mark);
         node3.host().powerOff();
         node1.loggedVerbosely(membership("node1 node2"), load(128)).neverLogged(ANY_STATE);
         assertThat(servers.answers(100)).containsOnlyKeys("node1", "node2");
         node3.boot();
         node3.logged(AT_BOOT, START_BOTH, UP).becomes("UP Ready");
-        shares("34%", "33%", "33%");
+        awaitShares("34%", "33%", "33%");
     }
 
     @Test

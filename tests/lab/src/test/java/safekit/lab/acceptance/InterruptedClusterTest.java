@@ -9,10 +9,10 @@ import safekit.lab.host.Cut;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
-/** node2 gives both nodes another cluster, and is interrupted when only one of them has it. */
+/** node2 distributes a cluster configuration, and is interrupted before both nodes have it. */
 class InterruptedClusterTest extends OnTwoNodes {
     private static final String APPLIED = "var/cluster/applied";
-    private static final Duration FINISHED = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     InterruptedClusterTest() {
         super(NotesModule.quick());
@@ -22,42 +22,42 @@ class InterruptedClusterTest extends OnTwoNodes {
         return node.sh("head -c 64 " + APPLIED).orThrow().out();
     }
 
-    /** The file of the cluster in effect cannot be replaced on this node, until {@link #mend}. */
-    private void failsOn(Node node) {
+    /** Makes the node's applied configuration immutable, until {@link #makeWritable}. */
+    private void failDistributionOn(Node node) {
         node.sh("chattr +i " + APPLIED + " && sync -f .").orThrow();
         node2.safekit("cluster", "genkey").orThrow();
         assertThat(node2.safekit("-H", "*", "-G").err())
                 .contains(node.name() + " has not applied it");
     }
 
-    private static void mend(Node node) {
+    private static void makeWritable(Node node) {
         node.sh("chattr -i " + APPLIED).orThrow();
     }
 
-    private void awaitEnd() {
+    private void awaitDistribution() {
         Await.until(
                 "node2 has nothing left to do",
-                FINISHED,
+                TIMEOUT,
                 () -> node2.sh("test ! -e var/cluster/unfinished").succeeded());
     }
 
-    private void comesBack(Node node) {
+    private void repairAndBoot(Node node) {
         node.host().powerOn();
-        mend(node);
+        makeWritable(node);
         node.boot();
     }
 
     @Test
-    void the_node_that_gave_it_goes_on_after_a_power_off() {
+    void coordinator_resumes_after_power_loss() {
         pair.paired();
         try (var client = pair.client()) {
             client.awaitProgress(PROGRESS);
-            failsOn(node2);
+            failDistributionOn(node2);
             String next = signature(node1);
             assertThat(signature(node2)).isNotEqualTo(next);
             node2.host().powerOff();
-            comesBack(node2);
-            awaitEnd();
+            repairAndBoot(node2);
+            awaitDistribution();
             assertThat(signature(node2)).isEqualTo(signature(node1)).isEqualTo(next);
             node2.start().becomes("SECOND Ready");
             client.awaitProgress(PROGRESS);
@@ -67,29 +67,29 @@ class InterruptedClusterTest extends OnTwoNodes {
     }
 
     @Test
-    void a_node_that_was_off_and_cut_off_gets_it_when_it_is_back() {
+    void unreachable_node_gets_the_configuration_when_it_returns() {
         pair.bothStopped();
         String before = signature(node1);
-        failsOn(node1);
+        failDistributionOn(node1);
         node1.host().powerOff();
         pair.lab().cut(Cut.between("node1", "node2"));
-        comesBack(node1);
+        repairAndBoot(node1);
         assertThat(signature(node2)).isEqualTo(signature(node1)).isEqualTo(before);
         pair.lab().heal();
-        awaitEnd();
+        awaitDistribution();
         assertThat(signature(node2)).isEqualTo(signature(node1)).isNotEqualTo(before);
     }
 
     @Test
-    void what_an_administrator_has_applied_meanwhile_stays() {
+    void resumed_distribution_does_not_overwrite_a_newer_configuration() {
         pair.bothStopped();
-        failsOn(node2);
+        failDistributionOn(node2);
         node2.host().powerOff();
         node1.sh("echo '<!-- later -->' >>var/cluster/cluster.xml").orThrow();
         node1.safekit("-H", "node1", "-G").orThrow();
         String later = signature(node1);
-        comesBack(node2);
-        awaitEnd();
+        repairAndBoot(node2);
+        awaitDistribution();
         assertThat(signature(node1)).isEqualTo(later);
         node1.safekit("-H", "*", "-G").orThrow();
         assertThat(signature(node2)).isEqualTo(later);

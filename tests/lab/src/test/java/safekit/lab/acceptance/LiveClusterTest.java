@@ -17,8 +17,7 @@ class LiveClusterTest extends OnTwoNodes {
     static final String IN_USE = "The new cluster configuration is in use";
     private static final String ANY_STATE = "Local state <state>";
 
-    /** A host that moves to another address gets this much added to its number. */
-    private static final int AWAY = 100;
+    private static final int ADDRESS_OFFSET = 100;
 
     /** The number of a third node, which no host of the lab has. */
     private static final int THIRD = 50;
@@ -28,7 +27,7 @@ class LiveClusterTest extends OnTwoNodes {
     }
 
     @Test
-    void a_new_key_and_another_lan_are_taken_over_under_a_client_that_writes() {
+    void new_key_and_lan_are_applied_under_write_load() {
         pair.paired();
         long process = node1.moduleProcess();
         String same = Clusters.of(pair.lab(), pair.nodes());
@@ -48,7 +47,7 @@ class LiveClusterTest extends OnTwoNodes {
     }
 
     @Test
-    void heartbeats_and_stream_move_to_new_addresses_and_the_application_goes_on() {
+    void heartbeats_and_replication_move_to_new_addresses_without_downtime() {
         pair.paired();
         long process = node1.moduleProcess();
         String cluster = Clusters.of(pair.lab(), pair.nodes());
@@ -57,7 +56,7 @@ class LiveClusterTest extends OnTwoNodes {
             for (Node node : pair.nodes()) {
                 for (Lan lan : pair.lab().lans()) {
                     String old = node.host().address(lan);
-                    String next = away(old);
+                    String next = newAddress(old);
                     node.sh(
                                     "ip addr add %s/24 dev eth%d"
                                             .formatted(next, pair.lab().lans().indexOf(lan)))
@@ -67,7 +66,7 @@ class LiveClusterTest extends OnTwoNodes {
             }
             Clusters.apply(pair.nodes(), cluster);
             pair.nodes().forEach(node -> node.loggedVerbosely(IN_USE));
-            silence();
+            blockOldAddresses();
             pair.converges();
             client.awaitProgress(PROGRESS);
             assertThat(pair.verify(client).lost()).isEmpty();
@@ -79,13 +78,13 @@ class LiveClusterTest extends OnTwoNodes {
         pair.becomesEqual();
     }
 
-    private static String away(String address) {
+    private static String newAddress(String address) {
         int dot = address.lastIndexOf('.') + 1;
-        return address.substring(0, dot) + (Integer.parseInt(address.substring(dot)) + AWAY);
+        return address.substring(0, dot)
+                + (Integer.parseInt(address.substring(dot)) + ADDRESS_OFFSET);
     }
 
-    /** Drops everything that is sent to the old addresses. */
-    private void silence() {
+    private void blockOldAddresses() {
         for (Node node : pair.nodes()) {
             node.sh(
                             "nft add table inet old && nft 'add chain inet old in"
@@ -100,16 +99,13 @@ class LiveClusterTest extends OnTwoNodes {
 
     /** The tests after this one use the old addresses. */
     @AfterEach
-    void endSilence() {
+    void unblockOldAddresses() {
         pair.nodes().forEach(node -> node.sh("nft delete table inet old 2>&1 || true").orThrow());
     }
 
-    /**
-     * A node that moved alone would not be heard any more, and the other would take over: so both
-     * wait.
-     */
+    /** If one node switched alone, its heartbeats would be lost and the other would take over. */
     @Test
-    void both_wait_until_a_name_is_known_on_both() {
+    void switch_waits_until_a_name_resolves_on_both_nodes() {
         pair.paired();
         // In the new cluster the nodes see each other, by the other lan.
         String address = node1.host().address(pair.lab().lans().getLast());
@@ -130,7 +126,7 @@ class LiveClusterTest extends OnTwoNodes {
     }
 
     @Test
-    void a_module_waits_for_its_peer_before_that_has_another_name() {
+    void switch_waits_for_a_peer_that_is_being_renamed() {
         pair.paired();
         String same = Clusters.of(pair.lab(), pair.nodes());
         Clusters.apply(
@@ -163,9 +159,9 @@ class LiveClusterTest extends OnTwoNodes {
         return text.toString();
     }
 
-    /** The third node comes before, between and behind the two in the file, and goes away again. */
+    /** The third node is listed before, between and after the other two, and is then removed. */
     @Test
-    void a_third_node_comes_into_the_cluster_under_a_client_that_writes() {
+    void third_node_is_added_under_write_load() {
         pair.paired();
         long process = node1.moduleProcess();
         try (var client = pair.client()) {
@@ -212,7 +208,7 @@ class LiveClusterTest extends OnTwoNodes {
     }
 
     @Test
-    void a_lan_that_a_running_module_uses_goes_only_with_an_explicit_word() {
+    void removing_a_lan_in_use_requires_the_stop_modules_option() {
         pair.paired();
         String cluster = Clusters.of(pair.lab(), pair.nodes());
         int last = cluster.lastIndexOf(" <lan ");
@@ -220,15 +216,15 @@ class LiveClusterTest extends OnTwoNodes {
         String file = node1.host().disk().resolve("without.xml").toString();
         node1.sh("cat > %s <<'END'\n%sEND\n".formatted(file, without)).orThrow();
         String before = Clusters.applied(node1);
-        String why =
+        String reason =
                 "the module notes is running and cannot be in this cluster:"
                         + " the cluster has no lan 'private'";
         Outcome checked = node1.safekit("cluster", "confcheck", file);
-        assertThat(checked.err()).contains(why, "refuses this while they run");
+        assertThat(checked.err()).contains(reason, "refuses this while they run");
         assertThat(checked.exit()).isZero();
         Outcome refused = node1.safekit("cluster", "config", file);
         assertThat(refused.err())
-                .contains(why, "safekit cluster config " + file + " --stop-modules");
+                .contains(reason, "safekit cluster config " + file + " --stop-modules");
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(Clusters.applied(node1)).isEqualTo(before);
         pair.nodes().forEach(node -> node.neverLogged(ANY_STATE));

@@ -12,7 +12,7 @@ import safekit.lab.product.Node;
 /** `safekit cluster config` changes the cluster while a farm runs. */
 class LiveFarmTest extends OnServers {
     private static final String SHARED = "farm membership: node1 node2 (group FarmProto_0)";
-    private static final int FEW = 5;
+    private static final int FAILURE_LIMIT = 5;
 
     LiveFarmTest() {
         super(3, FarmModule.NAME);
@@ -20,54 +20,54 @@ class LiveFarmTest extends OnServers {
 
     @BeforeAll
     void configure() {
-        // No node dies here, and one that stands still for a second shall not count as dead.
-        String patient = "<farm mlost_count=\"50\" slost_count=\"50\">";
+        // No node fails in these tests, so a stall of a second must not count as a failure.
+        String longTimeouts = "<farm mlost_count=\"50\" slost_count=\"50\">";
         servers.configure(
-                FarmModule.config(servers.virtualAddress()).replace("<farm>", patient),
+                FarmModule.config(servers.virtualAddress()).replace("<farm>", longTimeouts),
                 FarmModule.scripts());
     }
 
-    private void shares(String... wanted) {
+    private void awaitShares(String... expected) {
         Await.until(
-                "the shares are " + List.of(wanted),
+                "the shares are " + List.of(expected),
                 PROGRESS,
                 () ->
-                        nodes.subList(0, wanted.length).stream()
+                        nodes.subList(0, expected.length).stream()
                                 .map(node -> node.resource("farm.FarmProto_0"))
                                 .toList()
-                                .equals(List.of(wanted)));
+                                .equals(List.of(expected)));
     }
 
     @Test
-    void a_node_is_added_to_a_farm_that_serves() {
+    void node_is_added_to_a_running_farm() {
         servers.allStopped();
         List<Node> two = nodes.subList(0, 2);
         Clusters.apply(two, Clusters.of(servers.lab(), two));
         two.forEach(Node::start);
         two.forEach(node -> node.becomes("UP Ready"));
-        shares("50%", "50%");
+        awaitShares("50%", "50%");
         List<Long> processes = two.stream().map(Node::moduleProcess).toList();
         two.forEach(Node::mark);
         try (var clients = new FarmClients(servers)) {
-            clients.more();
+            clients.awaitProgress();
             Clusters.apply(nodes, Clusters.of(servers.lab(), nodes));
             two.forEach(node -> node.loggedVerbosely(LiveClusterTest.IN_USE, SHARED));
-            clients.more();
+            clients.awaitProgress();
             // A connection that begins at the moment of the change may break (docs/decisions/031).
             int broken = clients.failures().size();
-            assertThat(broken).isLessThan(FEW);
+            assertThat(broken).isLessThan(FAILURE_LIMIT);
             nodes.getLast().start().becomes("UP Ready");
-            shares("34%", "33%", "33%");
-            clients.more();
+            awaitShares("34%", "33%", "33%");
+            clients.awaitProgress();
             assertThat(clients.failures()).hasSize(broken);
         }
         two.forEach(node -> node.neverLogged("Local state <state>"));
         assertThat(two.stream().map(Node::moduleProcess).toList()).isEqualTo(processes);
     }
 
-    /** Such a node would hear nobody, and answer all clients beside the others. */
+    /** Such a node would receive no heartbeats, and compete with the others for all clients. */
     @Test
-    void a_start_waits_while_the_own_name_means_the_loopback() {
+    void start_waits_while_the_node_name_resolves_to_loopback() {
         servers.allStopped();
         Node last = nodes.getLast();
         String cluster = Clusters.of(servers.lab(), nodes);
@@ -91,7 +91,7 @@ class LiveFarmTest extends OnServers {
     }
 
     @Test
-    void each_node_says_that_one_has_other_rules() {
+    void every_node_reports_differing_rules() {
         servers.allStopped();
         Node other = nodes.getLast();
         other.sh("sed -i s/on_port/on_addr/ safekit/modules/farm/conf/userconfig.xml").orThrow();

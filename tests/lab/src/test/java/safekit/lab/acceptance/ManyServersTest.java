@@ -60,12 +60,12 @@ class ManyServersTest extends OnServers {
 
         try (var clients = new FarmClients(servers)) {
             for (Node node : nodes) {
-                clients.more();
+                clients.awaitProgress();
                 node.stop().becomes("STOP NotReady");
-                clients.more();
+                clients.awaitProgress();
                 node.start().becomes("UP Ready");
             }
-            clients.more();
+            clients.awaitProgress();
             assertThat(clients.failures()).isEmpty();
         }
     }

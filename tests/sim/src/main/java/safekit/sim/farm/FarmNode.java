@@ -9,11 +9,10 @@ import safekit.core.ha.farm.View;
 import safekit.sim.chance.Agenda;
 import safekit.sim.chance.Draw;
 
-/** One node of a simulated farm. Its kernel needs a while to take new rules. */
+/** One node of a simulated farm. Loading rules into its kernel takes time. */
 final class FarmNode {
     /** What a node does to the rest of the farm. */
     interface World {
-        /** The node sends a pulse. */
         void send(int from, Pulse pulse);
 
         /** The node's kernel uses another view now. */
@@ -27,7 +26,7 @@ final class FarmNode {
     private final Agenda agenda;
     private final World world;
     private final Draw draw;
-    private final List<Pulse> waiting = new ArrayList<>();
+    private final List<Pulse> queued = new ArrayList<>();
     private @Nullable Membership machine;
     private long processes;
     private boolean paused;
@@ -42,7 +41,7 @@ final class FarmNode {
         this.draw = draw;
     }
 
-    boolean runs() {
+    boolean isRunning() {
         return machine != null;
     }
 
@@ -60,12 +59,12 @@ final class FarmNode {
         long process = processes;
         machine = new Membership(settings, process << 32, agenda.now());
         installed = View.NONE;
-        waiting.clear();
+        queued.clear();
         paused = false;
-        agenda.after(draw.between(0, settings.pulseNanos()), () -> turn(process));
+        agenda.after(draw.between(0, settings.pulseNanos()), () -> onTick(process));
     }
 
-    /** The power goes: nothing is left. */
+    /** Simulates a power loss. */
     void crash() {
         processes++;
         machine = null;
@@ -76,7 +75,7 @@ final class FarmNode {
         step(new Membership.Event.Open(on));
     }
 
-    /** Pauses the node: it decides nothing for a while, and what arrives waits. */
+    /** Suspends the node for a while, and queues the pulses that arrive. */
     void pause(long nanos) {
         long process = processes;
         if (machine != null && !paused) {
@@ -88,18 +87,15 @@ final class FarmNode {
     private void resume(long process) {
         if (process == processes && machine != null) {
             paused = false;
-            step(new Membership.Event.Turn(agenda.now()));
-            var late = List.copyOf(waiting);
-            waiting.clear();
-            late.forEach(this::hear);
+            step(new Membership.Event.Tick(agenda.now()));
+            var late = List.copyOf(queued);
+            queued.clear();
+            late.forEach(this::receive);
         }
     }
 
-    /**
-     * From now on the kernel takes no new rules although the node goes on sending, or takes them
-     * again.
-     */
-    void stuck(boolean on) {
+    /** A stuck node keeps sending pulses, but cannot load new rules. */
+    void setStuck(boolean on) {
         stuck = on;
         if (machine != null && !on) {
             install(machine.view(), processes);
@@ -110,22 +106,22 @@ final class FarmNode {
         return stuck;
     }
 
-    void hear(Pulse pulse) {
+    void receive(Pulse pulse) {
         if (paused) {
-            waiting.add(pulse);
+            queued.add(pulse);
         } else {
-            step(new Membership.Event.Heard(pulse));
+            step(new Membership.Event.PulseReceived(pulse));
         }
     }
 
-    private void turn(long process) {
+    private void onTick(long process) {
         if (process != processes || machine == null) {
             return;
         }
         if (!paused) {
-            step(new Membership.Event.Turn(agenda.now()));
+            step(new Membership.Event.Tick(agenda.now()));
         }
-        agenda.after(settings.pulseNanos() / 2, () -> turn(process));
+        agenda.after(settings.pulseNanos() / 2, () -> onTick(process));
     }
 
     private void step(Membership.Event event) {

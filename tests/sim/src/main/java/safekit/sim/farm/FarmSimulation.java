@@ -13,111 +13,103 @@ import safekit.sim.chance.Agenda;
 import safekit.sim.chance.Draw;
 
 /**
- * Plays one seed of a farm with up to 64 nodes: faults for a while, then none. Afterwards all
- * running nodes must use the same view within a time that follows from the configured counts. While
- * nothing fails, each client must always find a node that answers it, however traffic is opened and
- * closed, and no two nodes may take the same new connection.
+ * Simulates a farm of up to 64 nodes, first with faults and then without. All running nodes must
+ * then converge on one view within a time derived from the timeouts. Without faults, every bucket
+ * must always be served, however nodes join and leave, and no two nodes may accept the same new
+ * connection.
  */
 public final class FarmSimulation implements FarmNode.World {
     private static final long PULSE = 100_000_000;
-    private static final int MOST = 64;
+    private static final int MAX_NODES = 64;
 
     /** Most farms are small, and most of what can go wrong happens there too. */
-    private static final int FEW = 8;
+    private static final int SMALL_FARM = 8;
 
     private final Agenda agenda = new Agenda();
     private final Draw draw;
     private final List<FarmNode> nodes = new ArrayList<>();
-    private final int leaderLost;
-    private final int followerLost;
+    private final int leaderMisses;
+    private final int followerMisses;
 
-    /** Bit n of row m: node m hears nothing of node n. */
-    private final long[] deaf;
+    /** Bit n of row m: node m receives nothing from node n. */
+    private final long[] blocked;
 
     private int lossPercent;
-    private boolean calm;
+    private boolean faultFree;
     private String violation = "";
     private final Preferences preferences;
     private final Map<Long, Buckets> owners = new HashMap<>();
 
     /**
-     * What a seed has shown.
+     * The result of a seed.
      *
-     * @param violation what went wrong; empty when nothing did
-     * @param nodes how many nodes there were
-     * @param views the highest number of a view
+     * @param violation the violated invariant; empty if there is none
+     * @param views the highest view number
      */
     public record Result(String violation, int nodes, long views) {}
 
-    private FarmSimulation(long seed, int least) {
+    private FarmSimulation(long seed, int minNodes) {
         draw = new Draw(seed);
-        int most = draw.oneIn(8) ? MOST : FEW;
-        int count = Math.max(least, 2 + draw.below(most - 1));
-        followerLost = 3 + draw.below(10);
-        leaderLost = followerLost + draw.below(12);
-        deaf = new long[count];
+        int maxNodes = draw.oneIn(8) ? MAX_NODES : SMALL_FARM;
+        int count = Math.max(minNodes, 2 + draw.below(maxNodes - 1));
+        followerMisses = 3 + draw.below(10);
+        leaderMisses = followerMisses + draw.below(12);
+        blocked = new long[count];
         var power = new long[count];
         for (int node = 0; node < count; node++) {
             power[node] = 1;
             var settings =
-                    new Membership.Settings(node, count, PULSE, leaderLost, followerLost, true);
+                    new Membership.Settings(node, count, PULSE, leaderMisses, followerMisses, true);
             nodes.add(new FarmNode(settings, agenda, this, draw.fork()));
         }
         preferences = new Preferences(power);
     }
 
-    /**
-     * Plays a seed. The same seed always gives the same result.
-     *
-     * @param least the farm has at least so many nodes, 2 to 64
-     */
-    public static Result run(long seed, int least) {
-        return new FarmSimulation(seed, least).run();
+    /** Runs a seed deterministically, with at least {@code minNodes} nodes (2 to 64). */
+    public static Result run(long seed, int minNodes) {
+        return new FarmSimulation(seed, minNodes).run();
     }
 
     private Result run() {
         nodes.forEach(node -> agenda.after(draw.between(0, 20 * PULSE), node::start));
         nodes.forEach(node -> agenda.after(draw.between(0, 40 * PULSE), () -> node.open(true)));
-        until(40);
+        runPulses(40);
         for (int i = 0; i < 12 && violation.isEmpty(); i++) {
-            fault();
-            until(draw.below(25));
+            injectFault();
+            runPulses(draw.below(25));
         }
         heal();
-        until(2L * leaderLost + followerLost + 12);
-        agreed("after the faults");
-        withoutOne();
-        calm = true;
+        runPulses(2L * leaderMisses + followerMisses + 12);
+        checkAgreement("after the faults");
+        checkStuckNode();
+        faultFree = true;
         for (int i = 0; i < 6 && violation.isEmpty(); i++) {
             FarmNode node = nodes.get(draw.below(nodes.size()));
             node.open(draw.flip());
-            until(draw.below(12));
+            runPulses(draw.below(12));
         }
-        until(12);
-        agreed("after changes without faults");
+        runPulses(12);
+        checkAgreement("after changes without faults");
         long views = nodes.stream().mapToLong(node -> node.installed().number()).max().orElse(0);
         return new Result(violation, nodes.size(), views);
     }
 
-    /**
-     * Checks that the others go on without a node whose kernel takes no more rules, until it takes
-     * them again.
-     */
-    private void withoutOne() {
+    /** Checks that a node that cannot load rules is excluded until it recovers. */
+    private void checkStuckNode() {
         FarmNode broken = nodes.get(draw.below(nodes.size()));
-        broken.stuck(true);
+        broken.setStuck(true);
         for (int i = 0; i < 3; i++) {
             nodes.get(draw.below(nodes.size())).open(draw.flip());
-            until(draw.below(3 * leaderLost));
+            runPulses(draw.below(3 * leaderMisses));
         }
-        until(4L * leaderLost + 12);
-        agreed("while node " + broken.index + " is stuck");
-        broken.stuck(false);
-        until(12);
-        agreed("after node " + broken.index + " was stuck");
+        runPulses(4L * leaderMisses + 12);
+        checkAgreement("while node " + broken.index + " is stuck");
+        broken.setStuck(false);
+        runPulses(12);
+        checkAgreement("after node " + broken.index + " was stuck");
     }
 
-    private void until(long pulses) {
+    private void runPulses(long pulses) {
         agenda.runUntil(agenda.now() + pulses * PULSE, () -> {}, () -> !violation.isEmpty());
     }
 
@@ -126,19 +118,19 @@ public final class FarmSimulation implements FarmNode.World {
     @Override
     public void send(int from, Pulse pulse) {
         for (FarmNode node : nodes) {
-            boolean cut = ((deaf[node.index] >>> from) & 1) != 0;
+            boolean cut = ((blocked[node.index] >>> from) & 1) != 0;
             if (node.index != from && !cut && draw.below(100) >= lossPercent) {
-                agenda.after(draw.between(50_000, 3_000_000), () -> node.hear(pulse));
+                agenda.after(draw.between(50_000, 3_000_000), () -> node.receive(pulse));
             }
         }
     }
 
-    private void fault() {
+    private void injectFault() {
         FarmNode node = nodes.get(draw.below(nodes.size()));
         switch (draw.below(9)) {
             case 0 -> node.crash();
             case 1, 2 -> {
-                if (!node.runs()) {
+                if (!node.isRunning()) {
                     node.start();
                     node.open(draw.flip());
                 }
@@ -146,8 +138,8 @@ public final class FarmSimulation implements FarmNode.World {
             case 3 -> node.pause(draw.between(1, 40) * PULSE);
             case 4 -> node.open(draw.flip());
             case 5 -> partition();
-            case 6 -> deaf[node.index] |= 1L << draw.below(nodes.size());
-            case 7 -> node.stuck(draw.flip());
+            case 6 -> blocked[node.index] |= 1L << draw.below(nodes.size());
+            case 7 -> node.setStuck(draw.flip());
             default -> lossPercent = draw.below(25);
         }
     }
@@ -155,24 +147,24 @@ public final class FarmSimulation implements FarmNode.World {
     private void partition() {
         long side = draw.any();
         for (int node = 0; node < nodes.size(); node++) {
-            deaf[node] = ((side >>> node) & 1) == 0 ? side : ~side;
+            blocked[node] = ((side >>> node) & 1) == 0 ? side : ~side;
         }
     }
 
     private void heal() {
-        java.util.Arrays.fill(deaf, 0);
+        java.util.Arrays.fill(blocked, 0);
         lossPercent = 0;
-        nodes.forEach(node -> node.stuck(false));
+        nodes.forEach(node -> node.setStuck(false));
         long later = 41 * PULSE; // By then the longest pause is over.
         agenda.runUntil(agenda.now() + later, () -> {}, () -> !violation.isEmpty());
-        if (nodes.stream().noneMatch(FarmNode::runs)) {
+        if (nodes.stream().noneMatch(FarmNode::isRunning)) {
             nodes.getFirst().start();
         }
     }
 
     // ---- invariants
 
-    private void agreed(String when) {
+    private void checkAgreement(String when) {
         long open = 0;
         long behind = 0;
         View first = null;
@@ -186,20 +178,20 @@ public final class FarmSimulation implements FarmNode.World {
                 }
                 first = first == null ? node.installed() : first;
                 if (!first.equals(node.installed())) {
-                    broken(when + " two views: " + first + " and " + node.installed());
+                    fail(when + " two views: " + first + " and " + node.installed());
                 }
             }
         }
         open = (open & ~behind) == 0 ? open : open & ~behind;
         if (first != null && (first.members() != open || first.stage() != View.Stage.SETTLED)) {
-            broken(when + " the view is " + first + ", open are " + Long.toBinaryString(open));
+            fail(when + " the view is " + first + ", open are " + Long.toBinaryString(open));
         }
     }
 
     @Override
     public void installed() {
-        if (calm) {
-            answered(nodes.stream().map(FarmNode::installed).toArray(View[]::new));
+        if (faultFree) {
+            checkBucketCoverage(nodes.stream().map(FarmNode::installed).toArray(View[]::new));
         }
     }
 
@@ -208,13 +200,13 @@ public final class FarmSimulation implements FarmNode.World {
      * With {@code vmac_invisible}, where all nodes get each packet, at most one may take a new
      * connection.
      */
-    private void answered(View[] views) {
+    private void checkBucketCoverage(View[] views) {
         var answers = new boolean[Buckets.COUNT];
         var taken = new int[Buckets.COUNT];
         boolean open = true;
         for (int node = 0; node < views.length; node++) {
             View view = views[node];
-            open &= view.members() != 0 || !nodes.get(node).runs();
+            open &= view.members() != 0 || !nodes.get(node).isRunning();
             Buckets next = owners(view.members());
             Buckets last = owners(view.before());
             for (int bucket = 0; bucket < answers.length; bucket++) {
@@ -226,9 +218,9 @@ public final class FarmSimulation implements FarmNode.World {
         }
         for (int bucket = 0; bucket < answers.length; bucket++) {
             if (open && !answers[bucket]) {
-                broken("nobody answers bucket " + bucket + ": " + List.of(views));
+                fail("nobody answers bucket " + bucket + ": " + List.of(views));
             } else if (taken[bucket] > 1) {
-                broken("several nodes answer bucket " + bucket + ": " + List.of(views));
+                fail("several nodes answer bucket " + bucket + ": " + List.of(views));
             }
         }
     }
@@ -237,7 +229,7 @@ public final class FarmSimulation implements FarmNode.World {
         return owners.computeIfAbsent(members, preferences::owners);
     }
 
-    private void broken(String what) {
+    private void fail(String what) {
         violation = violation.isEmpty() ? what : violation;
     }
 }

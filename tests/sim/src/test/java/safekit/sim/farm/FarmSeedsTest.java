@@ -6,8 +6,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A few seeds in each build. The property {@code sim.farm.seeds} asks for more, {@code
- * sim.farm.nodes} for farms of at least so many nodes, up to 64.
+ * Runs a few seeds in each build. The property {@code sim.farm.seeds} sets their number, and {@code
+ * sim.farm.nodes} the minimum farm size, up to 64.
  */
 class FarmSeedsTest {
     private static final int SEEDS = Integer.getInteger("sim.farm.seeds", 50);

@@ -11,11 +11,11 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.status.Condition;
 
 /**
- * What one node reports for an upgrade: its versions of SafeKit, and its modules.
+ * What a node reports for an upgrade: its SafeKit versions and its modules.
  *
  * @param silence why the node has not reported; empty if it has
- * @param running the version that safeadmin has
- * @param installed the version that it gets when it restarts
+ * @param running the version of the running safeadmin
+ * @param installed the version that safeadmin runs after a restart
  */
 public record NodeReport(
         String node, String silence, String running, String installed, List<Module> modules) {
@@ -47,8 +47,8 @@ public record NodeReport(
         }
 
         /** The percentage of a resync to this node, which the primary measures; -1 without one. */
-        int copied(List<NodeReport> nodes) {
-            if (!is(ModuleState.SECOND) || !isMoving()) {
+        int resyncPercent(List<NodeReport> nodes) {
+            if (!is(ModuleState.SECOND) || !isInTransition()) {
                 return -1;
             }
             return instances(nodes).mapToInt(each -> each.condition().percent()).max().orElse(-1);
@@ -61,17 +61,17 @@ public record NodeReport(
                     .filter(each -> each.name().equals(name));
         }
 
-        /** Whether the module will soon have another state by itself. */
-        boolean isMoving() {
+        /** Whether the module is about to change state without a command. */
+        boolean isInTransition() {
             return starts || condition.state().substate() == Substate.Transient;
         }
     }
 
-    public static NodeReport silent(String node, String why) {
-        return new NodeReport(node, why, "", "", List.of());
+    public static NodeReport unreachable(String node, String reason) {
+        return new NodeReport(node, reason, "", "", List.of());
     }
 
-    /** The lines that a node sends. A reader skips lines that it does not know. */
+    /** The wire format. Readers skip unknown lines. */
     public List<String> print() {
         var lines = new ArrayList<>(List.of(RUNNING + running, INSTALLED + installed));
         for (Module each : modules) {
@@ -100,14 +100,15 @@ public record NodeReport(
                 String[] words = line.substring(MODULE.length()).split(" ", 3);
                 Condition condition = words.length < 3 ? null : Condition.parse(words[2]);
                 if (condition == null || !isMode(words[1])) {
-                    return silent(node, "it tells something that is not understood here: " + line);
+                    return unreachable(
+                            node, "it tells something that is not understood here: " + line);
                 }
-                boolean yet = starts.contains(words[0]);
-                modules.add(new Module(words[0], Mode.valueOf(words[1]), condition, yet));
+                boolean startPending = starts.contains(words[0]);
+                modules.add(new Module(words[0], Mode.valueOf(words[1]), condition, startPending));
             }
         }
         return running.isEmpty() || installed.isEmpty()
-                ? silent(node, "it does not tell its version")
+                ? unreachable(node, "it does not tell its version")
                 : new NodeReport(node, "", running, installed, modules);
     }
 
@@ -115,16 +116,16 @@ public record NodeReport(
         return Arrays.stream(Mode.values()).anyMatch(mode -> mode.name().equals(name));
     }
 
-    boolean isSilent() {
+    boolean isUnreachable() {
         return !silence.isEmpty();
     }
 
     /** Whether safeadmin has yet to restart to run the installed version. */
-    boolean isBehind() {
-        return !isSilent() && !running.equals(installed);
+    boolean needsRestart() {
+        return !isUnreachable() && !running.equals(installed);
     }
 
-    /** The states of the modules in a few words. They are the same until one changes. */
+    /** A one-line summary of the modules' states, which changes only when a state does. */
     public static String states(List<Module> modules) {
         return String.join(
                 ", ",

@@ -10,28 +10,28 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.status.Condition;
 
 /**
- * Predicts what the nodes will report after a step of an upgrade has gone well, so that {@link
- * Upgrade#plan} can list all steps in advance.
+ * Predicts the node reports after a successful step, so that {@link Upgrade#plan} can list all
+ * steps in advance.
  */
 final class Outcome {
     private Outcome() {}
 
     static List<NodeReport> of(Step step, List<NodeReport> nodes) {
         return switch (step) {
-            case Step.Swap swap -> changed(nodes, (node, each) -> swapped(swap, node, each));
+            case Step.Swap swap -> mapModules(nodes, (node, each) -> swapped(swap, node, each));
             case Step.Restart restart ->
                     nodes.stream()
-                            .map(each -> each.node().equals(restart.node()) ? newer(each) : each)
+                            .map(each -> each.node().equals(restart.node()) ? upgraded(each) : each)
                             .toList();
             case Step.Settle ignored -> {
-                List<NodeReport> settled = changed(nodes, (_, each) -> settled(each, nodes));
-                yield changed(settled, (_, each) -> paired(each, settled));
+                List<NodeReport> settled = mapModules(nodes, (_, each) -> settled(each, nodes));
+                yield mapModules(settled, (_, each) -> paired(each, settled));
             }
             case Step.End ignored -> nodes;
         };
     }
 
-    private static List<NodeReport> changed(
+    private static List<NodeReport> mapModules(
             List<NodeReport> nodes,
             BiFunction<String, NodeReport.Module, NodeReport.Module> change) {
         var reports = new ArrayList<NodeReport>();
@@ -51,16 +51,16 @@ final class Outcome {
             return module;
         }
         if (node.equals(swap.from())) {
-            return in(module, ModuleState.SECOND);
+            return withState(module, ModuleState.SECOND);
         }
-        return node.equals(swap.to()) ? in(module, ModuleState.PRIM) : module;
+        return node.equals(swap.to()) ? withState(module, ModuleState.PRIM) : module;
     }
 
-    private static NodeReport newer(NodeReport node) {
+    private static NodeReport upgraded(NodeReport node) {
         return new NodeReport(node.node(), "", node.installed(), node.installed(), node.modules());
     }
 
-    private static NodeReport.Module in(NodeReport.Module module, ModuleState state) {
+    private static NodeReport.Module withState(NodeReport.Module module, ModuleState state) {
         Substate substate = state == ModuleState.WAIT ? Substate.NotReady : Substate.Ready;
         return new NodeReport.Module(
                 module.name(),
@@ -70,23 +70,22 @@ final class Outcome {
                 false);
     }
 
-    /** Predicts the state in which a module ends that is starting or changing its state. */
+    /** Predicts the final state of a module that is in transition. */
     private static NodeReport.Module settled(NodeReport.Module module, List<NodeReport> nodes) {
         ModuleState state = module.condition().state().state();
-        if (!module.isMoving()) {
+        if (!module.isInTransition()) {
             return module;
         }
         if (state != ModuleState.WAIT && state != ModuleState.STOP) {
-            return in(module, state);
+            return withState(module, state);
         }
         if (module.mode() != Mode.MIRROR) {
-            return in(module, ModuleState.UP);
+            return withState(module, ModuleState.UP);
         }
-        return in(module, isServed(module, nodes) ? ModuleState.SECOND : ModuleState.WAIT);
+        return withState(module, isActive(module, nodes) ? ModuleState.SECOND : ModuleState.WAIT);
     }
 
-    /** Whether one of these nodes serves the module. */
-    static boolean isServed(NodeReport.Module module, List<NodeReport> nodes) {
+    static boolean isActive(NodeReport.Module module, List<NodeReport> nodes) {
         return module.instances(nodes).anyMatch(NodeReport.Module::serves);
     }
 
@@ -94,6 +93,8 @@ final class Outcome {
     private static NodeReport.Module paired(NodeReport.Module module, List<NodeReport> nodes) {
         boolean hasSecondary =
                 module.instances(nodes).anyMatch(each -> each.is(ModuleState.SECOND));
-        return module.is(ModuleState.ALONE) && hasSecondary ? in(module, ModuleState.PRIM) : module;
+        return module.is(ModuleState.ALONE) && hasSecondary
+                ? withState(module, ModuleState.PRIM)
+                : module;
     }
 }

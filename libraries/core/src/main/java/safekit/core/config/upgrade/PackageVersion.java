@@ -16,7 +16,7 @@ final class PackageVersion {
         int i = 0;
         int j = 0;
         while (i < one.length() || j < other.length()) {
-            while (isSign(one, i) || isSign(other, j)) {
+            while (isNonDigit(one, i) || isNonDigit(other, j)) {
                 int order = Integer.compare(rank(one, i), rank(other, j));
                 if (order != 0) {
                     return order;
@@ -36,24 +36,26 @@ final class PackageVersion {
         return 0;
     }
 
-    private static boolean isDigit(String text, int at) {
-        return at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9';
+    private static boolean isDigit(String text, int index) {
+        return index < text.length() && text.charAt(index) >= '0' && text.charAt(index) <= '9';
     }
 
-    private static boolean isSign(String text, int at) {
-        return at < text.length() && !isDigit(text, at);
+    private static boolean isNonDigit(String text, int index) {
+        return index < text.length() && !isDigit(text, index);
     }
 
     /**
      * Ranks a character for sorting: a tilde comes before the end of the text, the end before
      * letters, letters before the rest.
      */
-    private static int rank(String text, int at) {
-        if (!isSign(text, at)) {
+    private static int rank(String text, int index) {
+        if (!isNonDigit(text, index)) {
             return 0;
         }
-        char sign = text.charAt(at);
-        return sign == '~' ? -1 : Character.isLetter(sign) ? sign : sign + Character.MAX_VALUE;
+        char character = text.charAt(index);
+        return character == '~'
+                ? -1
+                : Character.isLetter(character) ? character : character + Character.MAX_VALUE;
     }
 
     private static int numberEnd(String text, int from) {

@@ -6,45 +6,42 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.ModuleState;
 
-/** One step on the way to another version. */
+/** One step of a rolling upgrade. */
 public sealed interface Step {
-    /** What is done, as people read it. */
+    /** The description for administrators. */
     String text();
 
-    /** How far a step has come. */
     enum Progress {
         DONE(Duration.ZERO),
-        /** Data is copied, which may last for hours. */
-        COPIES(Duration.ofDays(30)),
-        /** Scripts run, or the node is away while safeadmin restarts. */
-        MOVES(Duration.ofMinutes(10)),
-        /** Nothing moves, and the aim is not reached. */
-        STANDS(Duration.ofSeconds(30));
+        /** A resync is running, which may take hours. */
+        RESYNCING(Duration.ofDays(30)),
+        /** Scripts are running, or the node is unreachable while safeadmin restarts. */
+        IN_TRANSITION(Duration.ofMinutes(10)),
+        /** Nothing is in transition, but the target state has not been reached. */
+        STALLED(Duration.ofSeconds(30));
 
-        private final Duration patience;
+        private final Duration timeout;
 
-        Progress(Duration patience) {
-            this.patience = patience;
+        Progress(Duration timeout) {
+            this.timeout = timeout;
         }
 
-        /** After so long without a change the step has failed. */
-        public Duration patience() {
-            return patience;
+        /** The step fails after this long without a change. */
+        public Duration timeout() {
+            return timeout;
         }
 
-        private static Progress moving(List<NodeReport> now, NodeReport.Module... modules) {
-            return Stream.of(modules).anyMatch(each -> each.copied(now) >= 0) ? COPIES : MOVES;
+        private static Progress inTransition(
+                List<NodeReport> reports, NodeReport.Module... modules) {
+            return Stream.of(modules).anyMatch(each -> each.resyncPercent(reports) >= 0)
+                    ? RESYNCING
+                    : IN_TRANSITION;
         }
     }
 
-    /** Finds out from what the nodes tell now how far this step has come. */
-    Progress progress(List<NodeReport> now);
+    Progress progress(List<NodeReport> reports);
 
-    /**
-     * Exchanges the roles of the two nodes of a mirror.
-     *
-     * @param from the node that serves
-     */
+    /** A switchover of a mirror, from its primary to its secondary. */
     record Swap(String module, String from, String to) implements Step {
         @Override
         public String text() {
@@ -52,24 +49,24 @@ public sealed interface Step {
         }
 
         @Override
-        public Progress progress(List<NodeReport> now) {
-            NodeReport.Module old = find(now, from, module);
-            NodeReport.Module next = find(now, to, module);
+        public Progress progress(List<NodeReport> reports) {
+            NodeReport.Module old = find(reports, from, module);
+            NodeReport.Module next = find(reports, to, module);
             if (old == null || next == null) {
-                return Progress.STANDS;
+                return Progress.STALLED;
             }
             boolean done = next.is(ModuleState.PRIM) && old.is(ModuleState.SECOND);
-            return old.isMoving() || next.isMoving()
-                    ? Progress.moving(now, old, next)
-                    : done ? Progress.DONE : Progress.STANDS;
+            return old.isInTransition() || next.isInTransition()
+                    ? Progress.inTransition(reports, old, next)
+                    : done ? Progress.DONE : Progress.STALLED;
         }
     }
 
     /**
      * Restarts safeadmin on a node, and with it the node's modules.
      *
-     * @param modules those that run there, in their states before
-     * @param interrupted those of them that no other node serves meanwhile
+     * @param modules the running modules, in their states before the restart
+     * @param interrupted the modules that are unavailable during the restart
      */
     record Restart(String node, List<NodeReport.Module> modules, List<String> interrupted)
             implements Step {
@@ -89,59 +86,62 @@ public sealed interface Step {
         }
 
         @Override
-        public Progress progress(List<NodeReport> now) {
-            NodeReport there =
-                    now.stream().filter(each -> each.node().equals(node)).findFirst().orElse(null);
-            if (there == null || there.isSilent() || there.isBehind()) {
-                return Progress.MOVES;
+        public Progress progress(List<NodeReport> reports) {
+            NodeReport report =
+                    reports.stream()
+                            .filter(each -> each.node().equals(node))
+                            .findFirst()
+                            .orElse(null);
+            if (report == null || report.isUnreachable() || report.needsRestart()) {
+                return Progress.IN_TRANSITION;
             }
             boolean all = true;
             for (NodeReport.Module each : modules) {
-                NodeReport.Module again = find(now, node, each.name());
-                if (again != null && again.isMoving()) {
-                    return Progress.moving(now, again);
+                NodeReport.Module restarted = find(reports, node, each.name());
+                if (restarted != null && restarted.isInTransition()) {
+                    return Progress.inTransition(reports, restarted);
                 }
-                all &= again != null && (again.isReady() || !each.isReady());
+                all &= restarted != null && (restarted.isReady() || !each.isReady());
             }
-            return all ? Progress.DONE : Progress.STANDS;
+            return all ? Progress.DONE : Progress.STALLED;
         }
     }
 
-    /** Waits until what moves by itself has come to its end. */
-    record Settle(String what) implements Step {
+    /** Waits until no module is in transition. */
+    record Settle(String description) implements Step {
         @Override
         public String text() {
-            return "wait: " + what;
+            return "wait: " + description;
         }
 
         @Override
-        public Progress progress(List<NodeReport> now) {
+        public Progress progress(List<NodeReport> reports) {
             List<NodeReport.Module> all =
-                    now.stream().flatMap(each -> each.modules().stream()).toList();
-            return Upgrade.moving(now).isEmpty()
+                    reports.stream().flatMap(each -> each.modules().stream()).toList();
+            return Upgrade.transitions(reports).isEmpty()
                     ? Progress.DONE
-                    : Progress.moving(now, all.toArray(NodeReport.Module[]::new));
+                    : Progress.inTransition(reports, all.toArray(NodeReport.Module[]::new));
         }
     }
 
-    /** How a plan ends. */
+    /** How a plan ends. The names are part of the JSON output. */
     enum Verdict {
         /** All nodes run the version that is installed. */
         WELL,
-        /** All nodes that answer run the version that is installed. */
+        /** All reachable nodes run the installed version. */
         PARTLY,
-        /** The next step is not taken, because of the harm that it would do. */
+        /** The next step is refused because it would be unsafe. */
         REFUSED
     }
 
     /**
-     * Ends the plan: nothing more is done.
+     * Ends the plan.
      *
-     * @param text why, and what to type
+     * @param text the reason, and the commands to run next
      */
     record End(Verdict verdict, String text) implements Step {
         @Override
-        public Progress progress(List<NodeReport> now) {
+        public Progress progress(List<NodeReport> reports) {
             return Progress.DONE;
         }
     }

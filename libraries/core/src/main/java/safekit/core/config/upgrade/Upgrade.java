@@ -22,44 +22,45 @@ public final class Upgrade {
     private static final int MAX_STEPS = 10_000;
 
     private final List<NodeReport> nodes;
-    private final Set<String> agreed;
+    private final Set<String> interruptible;
 
-    private Upgrade(List<NodeReport> nodes, Set<String> agreed) {
+    private Upgrade(List<NodeReport> nodes, Set<String> interruptible) {
         this.nodes = nodes;
-        this.agreed = agreed;
+        this.interruptible = interruptible;
     }
 
     /**
      * The next step.
      *
      * @param nodes all nodes of the cluster in their order
-     * @param agreed the modules that may be interrupted when no other node can take them over
+     * @param interruptible the modules that may be interrupted when no other node can take them
+     *     over
      */
-    public static Step next(List<NodeReport> nodes, Set<String> agreed) {
-        return new Upgrade(nodes, agreed).next();
+    public static Step next(List<NodeReport> nodes, Set<String> interruptible) {
+        return new Upgrade(nodes, interruptible).next();
     }
 
     /**
-     * All steps, if everything goes well. The last one is the end.
+     * All steps, assuming that each succeeds. The last is a {@link Step.End}.
      *
-     * @param interrupt whether it may interrupt modules that no other node can take over
+     * @param interrupt whether modules that no other node can take over may be interrupted
      */
     public static List<Step> plan(List<NodeReport> nodes, boolean interrupt) {
-        Set<String> agreed = interrupt ? names(nodes) : Set.of();
+        Set<String> interruptible = interrupt ? names(nodes) : Set.of();
         var steps = new ArrayList<Step>();
-        List<NodeReport> then = nodes;
+        List<NodeReport> predicted = nodes;
         while (steps.size() < MAX_STEPS) {
-            Step step = next(then, agreed);
+            Step step = next(predicted, interruptible);
             steps.add(step);
             if (step instanceof Step.End) {
                 return steps;
             }
-            then = Outcome.of(step, then);
+            predicted = Outcome.of(step, predicted);
         }
         throw new IllegalStateException("the plan does not end: " + nodes);
     }
 
-    /** The modules that a plan interrupts: whoever agrees to the plan agrees to these only. */
+    /** The modules that a plan interrupts. Confirming the plan permits only these interruptions. */
     public static Set<String> interrupted(List<Step> plan) {
         var found = new TreeSet<String>();
         for (Step step : plan) {
@@ -77,16 +78,16 @@ public final class Upgrade {
                 .collect(Collectors.toSet());
     }
 
-    /** What changes by itself at this moment, in words. */
-    public static List<String> moving(List<NodeReport> nodes) {
+    /** Describes the state transitions that are in progress. */
+    public static List<String> transitions(List<NodeReport> nodes) {
         var found = new ArrayList<String>();
         for (NodeReport node : nodes) {
             for (NodeReport.Module each : node.modules()) {
-                int percent = each.copied(nodes);
-                if (each.isMoving()) {
-                    String how = each.starts() ? "starts" : "is " + each.condition().state();
+                int percent = each.resyncPercent(nodes);
+                if (each.isInTransition()) {
+                    String state = each.starts() ? "starts" : "is " + each.condition().state();
                     String progress = percent < 0 ? "" : ", " + percent + " % are copied";
-                    found.add("%s %s on %s%s".formatted(each.name(), how, node.node(), progress));
+                    found.add("%s %s on %s%s".formatted(each.name(), state, node.node(), progress));
                 } else if (each.is(ModuleState.ALONE)
                         && new Upgrade(nodes, Set.of()).secondary(each).isPresent()) {
                     found.add("%s on %s becomes PRIM".formatted(each.name(), node.node()));
@@ -97,42 +98,46 @@ public final class Upgrade {
     }
 
     private Step next() {
-        List<NodeReport> heard = nodes.stream().filter(each -> !each.isSilent()).toList();
-        if (heard.isEmpty()) {
+        List<NodeReport> reachable = nodes.stream().filter(each -> !each.isUnreachable()).toList();
+        if (reachable.isEmpty()) {
             return new Step.End(
                     Step.Verdict.REFUSED,
                     "No node tells which version it has, so nothing is done.");
         }
         String newest =
-                heard.stream().map(NodeReport::installed).max(PackageVersion::compare).orElse("");
-        List<NodeReport> lacking =
-                heard.stream().filter(each -> !each.installed().equals(newest)).toList();
-        if (!lacking.isEmpty()) {
-            return new Step.End(Step.Verdict.REFUSED, lacks(newest, lacking));
+                reachable.stream()
+                        .map(NodeReport::installed)
+                        .max(PackageVersion::compare)
+                        .orElse("");
+        List<NodeReport> withoutPackage =
+                reachable.stream().filter(each -> !each.installed().equals(newest)).toList();
+        if (!withoutPackage.isEmpty()) {
+            return new Step.End(Step.Verdict.REFUSED, missingPackageText(newest, withoutPackage));
         }
-        List<NodeReport> behind = heard.stream().filter(NodeReport::isBehind).toList();
+        List<NodeReport> behind = reachable.stream().filter(NodeReport::needsRestart).toList();
         if (behind.isEmpty()) {
             return end(newest);
         }
-        List<String> moving = moving(heard);
-        if (!moving.isEmpty()) {
-            return new Step.Settle(String.join("; ", moving));
+        List<String> transitions = transitions(reachable);
+        if (!transitions.isEmpty()) {
+            return new Step.Settle(String.join("; ", transitions));
         }
-        List<String> dangers = dangers(heard);
-        if (!dangers.isEmpty()) {
-            return new Step.End(Step.Verdict.REFUSED, String.join("\n", dangers));
+        List<String> blockers = blockers(reachable);
+        if (!blockers.isEmpty()) {
+            return new Step.End(Step.Verdict.REFUSED, String.join("\n", blockers));
         }
         NodeReport next =
                 behind.stream()
                         .min(
-                                Comparator.<NodeReport>comparingInt(each -> stuck(each).size())
+                                Comparator.<NodeReport>comparingInt(
+                                                each -> withoutStandby(each).size())
                                         .thenComparingInt(each -> primaries(each).size()))
                         .orElseThrow();
-        List<NodeReport.Module> stuck = stuck(next);
+        List<NodeReport.Module> interrupted = withoutStandby(next);
         List<NodeReport.Module> refused =
-                stuck.stream().filter(each -> !agreed.contains(each.name())).toList();
+                interrupted.stream().filter(each -> !interruptible.contains(each.name())).toList();
         if (!refused.isEmpty()) {
-            return new Step.End(Step.Verdict.REFUSED, refusal(next, refused));
+            return new Step.End(Step.Verdict.REFUSED, refusalText(next, refused));
         }
         List<NodeReport.Module> primaries = primaries(next);
         if (!primaries.isEmpty()) {
@@ -142,23 +147,23 @@ public final class Upgrade {
         return new Step.Restart(
                 next.node(),
                 next.modules().stream().filter(each -> !each.is(ModuleState.STOP)).toList(),
-                stuck.stream().map(NodeReport.Module::name).toList());
+                interrupted.stream().map(NodeReport.Module::name).toList());
     }
 
     /** Why no further node may restart now, even if the administrator allows interruptions. */
-    private List<String> dangers(List<NodeReport> heard) {
+    private List<String> blockers(List<NodeReport> reachable) {
         var found = new ArrayList<String>();
-        for (NodeReport node : heard) {
+        for (NodeReport node : reachable) {
             for (NodeReport.Module each : node.modules()) {
                 // A secondary that restarts gives up its right to take over.
-                if (node.isBehind()
+                if (node.needsRestart()
                         && each.is(ModuleState.SECOND)
-                        && !Outcome.isServed(each, nodes)) {
+                        && !Outcome.isActive(each, nodes)) {
                     found.add(
                             "%1$s: %2$s is secondary, and its primary does not answer. After a restart it could not take over. Give this command again when `safekit status` shows who serves %2$s."
                                     .formatted(node.node(), each.name()));
                 }
-                if (!node.isBehind() && each.condition().end() == Condition.End.BY_ITSELF) {
+                if (!node.needsRestart() && each.condition().end() == Condition.End.BY_ITSELF) {
                     found.add(
                             "%1$s: %2$s has ended by itself, so no node restarts after this one. The reason: safekit -H %1$s why -m %2$s. Start it again, or confirm that it shall not run: safekit -H %1$s stop -m %2$s"
                                     .formatted(node.node(), each.name()));
@@ -168,14 +173,14 @@ public final class Upgrade {
         return found;
     }
 
-    // ---- who can take over
+    // ---- standby nodes
 
     /** The node that is ready to take over a mirror. */
     private Optional<String> secondary(NodeReport.Module mirror) {
-        return where(mirror, ModuleState.SECOND).findFirst();
+        return nodesInState(mirror, ModuleState.SECOND).findFirst();
     }
 
-    private Stream<String> where(NodeReport.Module module, ModuleState state) {
+    private Stream<String> nodesInState(NodeReport.Module module, ModuleState state) {
         return nodes.stream()
                 .filter(
                         node ->
@@ -185,7 +190,7 @@ public final class Upgrade {
                 .map(NodeReport::node);
     }
 
-    /** The mirrors that this node serves and another one can take over. */
+    /** The mirrors that are primary on this node and can be switched over. */
     private List<NodeReport.Module> primaries(NodeReport node) {
         return node.modules().stream()
                 .filter(each -> each.mode() == Mode.MIRROR && each.serves())
@@ -193,26 +198,26 @@ public final class Upgrade {
                 .toList();
     }
 
-    /** The modules that this node serves and nobody can take over. */
-    private List<NodeReport.Module> stuck(NodeReport node) {
+    /** The modules that are active on this node and that no other node can take over. */
+    private List<NodeReport.Module> withoutStandby(NodeReport node) {
         return node.modules().stream()
-                .filter(each -> each.serves() && !isReplaced(each, node.node()))
+                .filter(each -> each.serves() && !hasStandby(each, node.node()))
                 .toList();
     }
 
-    private boolean isReplaced(NodeReport.Module module, String node) {
+    private boolean hasStandby(NodeReport.Module module, String node) {
         return switch (module.mode()) {
             case MIRROR -> secondary(module).isPresent();
-            case FARM -> where(module, ModuleState.UP).anyMatch(each -> !each.equals(node));
-            case LIGHT -> false; // Each node has it for itself.
+            case FARM -> nodesInState(module, ModuleState.UP).anyMatch(each -> !each.equals(node));
+            case LIGHT -> false; // Its instances are independent.
         };
     }
 
-    // ---- what people read
+    // ---- messages
 
-    private static String lacks(String newest, List<NodeReport> lacking) {
+    private static String missingPackageText(String newest, List<NodeReport> withoutPackage) {
         var text = new StringBuilder();
-        for (NodeReport each : lacking) {
+        for (NodeReport each : withoutPackage) {
             text.append(
                     "%s lacks SafeKit %s: it has %s installed.%n"
                             .formatted(each.node(), newest, each.installed()));
@@ -222,9 +227,9 @@ public final class Upgrade {
                 + " give this command again.";
     }
 
-    private static String refusal(NodeReport node, List<NodeReport.Module> stuck) {
-        String light = names(stuck, true);
-        String others = names(stuck, false);
+    private static String refusalText(NodeReport node, List<NodeReport.Module> interrupted) {
+        String light = names(interrupted, true);
+        String others = names(interrupted, false);
         var text = new StringBuilder();
         if (!others.isEmpty()) {
             text.append(
@@ -249,14 +254,14 @@ public final class Upgrade {
     }
 
     private Step end(String version) {
-        List<NodeReport> silent = nodes.stream().filter(NodeReport::isSilent).toList();
-        if (silent.isEmpty()) {
+        List<NodeReport> unreachable = nodes.stream().filter(NodeReport::isUnreachable).toList();
+        if (unreachable.isEmpty()) {
             return new Step.End(Step.Verdict.WELL, "All nodes run SafeKit %s.".formatted(version));
         }
-        String who = silent.stream().map(NodeReport::node).collect(Collectors.joining(", "));
+        String names = unreachable.stream().map(NodeReport::node).collect(Collectors.joining(", "));
         return new Step.End(
                 Step.Verdict.PARTLY,
                 "All nodes that answer run SafeKit %s. Not known: %s (%s). Give this command again when it answers."
-                        .formatted(version, who, silent.getFirst().silence()));
+                        .formatted(version, names, unreachable.getFirst().silence()));
     }
 }

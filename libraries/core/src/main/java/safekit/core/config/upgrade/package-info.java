@@ -1,11 +1,6 @@
 /**
- * Decides in which order the nodes of a running cluster come to another version of SafeKit ({@code
- * safekit upgrade}).
- *
- * <ul>
- *   <li>{@link safekit.core.config.upgrade.NodeReport}: what a node tells of itself.
- *   <li>{@link safekit.core.config.upgrade.Upgrade}: what to do next, and the whole plan.
- *   <li>{@link safekit.core.config.upgrade.Step}: one step, and whether it has had its effect.
- * </ul>
+ * Plans {@code safekit upgrade}. From each node's {@link safekit.core.config.upgrade.NodeReport},
+ * {@link safekit.core.config.upgrade.Upgrade} derives the next {@link
+ * safekit.core.config.upgrade.Step} or the whole plan.
  */
 package safekit.core.config.upgrade;

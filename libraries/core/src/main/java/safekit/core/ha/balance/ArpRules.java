@@ -21,12 +21,12 @@ record ArpRules(Plan plan, StringBuilder text) {
 
     void write() {
         begin("arp");
-        IpAddress four = plan.own().four();
+        IpAddress ipv4 = plan.own().ipv4();
         for (IpAddress address : plan.addresses(false)) {
-            if (four != null) {
+            if (ipv4 != null) {
                 line(
                         "  arp operation request arp saddr ip %s arp saddr ip set %s"
-                                .formatted(address, four));
+                                .formatted(address, ipv4));
             }
             if (!plan.directed()) {
                 line(
@@ -36,40 +36,36 @@ record ArpRules(Plan plan, StringBuilder text) {
         }
         end();
         begin("ip6");
-        IpAddress six = plan.own().six();
+        IpAddress ipv6 = plan.own().ipv6();
         for (IpAddress address : plan.addresses(true)) {
-            if (six != null) {
+            if (ipv6 != null) {
                 line(
                         "  icmpv6 type nd-neighbor-solicit ip6 saddr %s ip6 saddr set %s"
-                                .formatted(address, six));
+                                .formatted(address, ipv6));
             }
             if (!plan.directed()) {
-                advertised(address);
+                rewriteAdvertisement(address);
             }
         }
         end();
     }
 
     /**
-     * Puts the virtual MAC address into an IPv6 advertisement. nft does not correct the checksum
-     * after such a change, so the lower half of the flags, which nobody reads, takes up the
-     * difference.
+     * Puts the virtual MAC address into a neighbour advertisement. nft does not update the
+     * checksum, so the unused lower half of the flags compensates for the change.
      */
-    private void advertised(IpAddress address) {
+    private void rewriteAdvertisement(IpAddress address) {
         line(
                 ("  icmpv6 type nd-neighbor-advert @th,64,128 %s @th,192,8 2 @th,208,48 set 0x%s"
                                 + " @th,48,16 set 0x%04x")
                         .formatted(
                                 hex(address),
                                 plan.virtualMac().replace(":", ""),
-                                difference(plan.own().mac(), plan.virtualMac())));
+                                checksumDelta(plan.own().mac(), plan.virtualMac())));
     }
 
-    /**
-     * The number that keeps the ones' complement sum of a packet the same when one MAC address
-     * takes the place of another.
-     */
-    static int difference(String before, String after) {
+    /** The value that preserves a packet's ones' complement sum when a MAC address is replaced. */
+    static int checksumDelta(String before, String after) {
         int sum = 0;
         for (int at = 0; at < 17; at += 6) {
             sum += word(before, at) + (~word(after, at) & 0xffff);

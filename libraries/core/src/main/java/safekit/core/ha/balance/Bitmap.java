@@ -19,14 +19,14 @@ public final class Bitmap {
     /**
      * Prints the owners as eight hexadecimal words, joined by colons.
      *
-     * @param owners for each bucket the number of its node, counted from 1; 0 when nobody owns it
+     * @param owners the node of each bucket, counted from 1; 0 for no owner
      * @param self this node's number
      */
     public static String of(int[] owners, int self, boolean directed) {
-        return directed ? owned(owners, self) : mine(owners, self);
+        return directed ? directedFormat(owners, self) : invisibleFormat(owners, self);
     }
 
-    /** All owners in one line, for tests and for people who need the exact map. */
+    /** The complete map on one line. */
     public static String exact(int[] owners) {
         return Arrays.stream(owners)
                 .mapToObj(Integer::toString)
@@ -34,13 +34,13 @@ public final class Bitmap {
     }
 
     /** One byte for each run of buckets: this node's number where it owns them, else ff. */
-    private static String owned(int[] owners, int self) {
+    private static String directedFormat(int[] owners, int self) {
         boolean alone = Arrays.stream(owners).allMatch(owner -> owner == self);
         return words(
-                at -> {
+                index -> {
                     int word = 0;
                     for (int run = 0; run < 4; run++) {
-                        int owner = owners[(4 * at + run) * RUN];
+                        int owner = owners[(4 * index + run) * RUN];
                         word = (word << 8) | (owner == self && !alone ? self & 0xff : 0xff);
                     }
                     return word;
@@ -48,12 +48,12 @@ public final class Bitmap {
     }
 
     /** One bit for each bucket, the highest bucket first: 1 where this node owns it. */
-    private static String mine(int[] owners, int self) {
+    private static String invisibleFormat(int[] owners, int self) {
         return words(
-                at -> {
+                index -> {
                     int word = 0;
                     for (int bit = 0; bit < Integer.SIZE; bit++) {
-                        int bucket = Buckets.COUNT - 1 - (Integer.SIZE * at + bit);
+                        int bucket = Buckets.COUNT - 1 - (Integer.SIZE * index + bit);
                         word = (word << 1) | (owners[bucket] == self ? 1 : 0);
                     }
                     return word;

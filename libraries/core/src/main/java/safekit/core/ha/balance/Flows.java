@@ -12,10 +12,7 @@ import safekit.core.ha.farm.Buckets;
 public final class Flows {
     private Flows() {}
 
-    /**
-     * The node that owns the bucket of a TCP connection; {@link Buckets#NOBODY} when no rule lets
-     * the connection in.
-     */
+    /** The owner of a TCP connection's bucket; {@link Buckets#NO_OWNER} if no rule matches. */
     static int owner(List<Plan> plans, IntFunction<Buckets> owners, PinnedConnection connection) {
         for (Plan plan : plans) {
             for (Plan.Rule rule : plan.rules()) {
@@ -29,18 +26,15 @@ public final class Flows {
                 }
             }
         }
-        return Buckets.NOBODY;
+        return Buckets.NO_OWNER;
     }
 
-    /**
-     * Whether this node answers a client that asks for the MAC address of a virtual IP address; see
-     * {@link Plan#arpGroup}.
-     */
+    /** Whether this node answers the client's ARP requests; see {@link Plan#arpGroup}. */
     public static boolean answers(
-            Plan plan, List<Buckets> owners, IpAddress address, IpAddress asker) {
+            Plan plan, List<Buckets> owners, IpAddress address, IpAddress client) {
         int group = plan.arpGroup(address);
         return group >= 0
-                && owners.get(group).owner(BucketHash.bucket(bytes(asker), plan.seed()))
+                && owners.get(group).owner(BucketHash.bucket(bytes(client), plan.seed()))
                         == plan.self();
     }
 

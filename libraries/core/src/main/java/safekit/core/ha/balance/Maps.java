@@ -10,10 +10,9 @@ import safekit.core.ha.farm.Buckets;
 import safekit.core.ha.farm.View;
 
 /**
- * Writes the changing part of a farm's rules as text for {@code nft -f}: who owns which bucket,
- * which connections stay where they are, and how the other nodes are reached. Each text replaces
- * what the kernel had before; texts that belong together go into one transaction. {@link
- * View.Stage} explains how traffic moves from one map of buckets to the next.
+ * Generates the variable part of a farm's rules for {@code nft -f}: bucket owners, pinned
+ * connections and peer addresses. Each script replaces the kernel's previous content, and related
+ * scripts must be loaded in one transaction. See {@link View.Stage} for how traffic moves.
  */
 public final class Maps {
     private final Plan plan;
@@ -25,13 +24,13 @@ public final class Maps {
         this.stage = stage;
     }
 
-    /** The owners of a group's buckets now, and before the change that is under way. */
+    /** The owners of a group's buckets after and before the current change. */
     public record Owners(Buckets now, Buckets before) {}
 
     /**
-     * The maps that say which node answers which bucket.
+     * The maps from buckets to nodes.
      *
-     * @param groups the owners of each group of the plan
+     * @param groups the owners for each group of the plan
      */
     public static String owners(Plan plan, View.Stage stage, List<Owners> groups) {
         var maps = new Maps(plan, stage);
@@ -46,31 +45,30 @@ public final class Maps {
     }
 
     /**
-     * The connections that stay with a node that does not own their bucket.
+     * The map of pinned connections.
      *
-     * @param connections each connection once, because the kernel refuses a map with two nodes for
-     *     one
+     * @param connections without duplicates, which the kernel rejects
      */
-    public static String kept(Plan plan, List<PinnedConnection> connections) {
+    public static String pinned(Plan plan, List<PinnedConnection> connections) {
         var maps = new Maps(plan, View.Stage.SETTLED);
-        for (boolean six : new boolean[] {false, true}) {
+        for (boolean ipv6 : new boolean[] {false, true}) {
             List<String> elements =
                     connections.stream()
-                            .filter(each -> each.address().isSix() == six)
+                            .filter(each -> each.address().isSix() == ipv6)
                             .filter(each -> plan.addresses().contains(each.address()))
-                            .limit(PinnedConnection.MOST)
+                            .limit(PinnedConnection.MAX_PER_FAMILY)
                             .map(Maps::element)
                             .toList();
-            maps.replace("map", six ? "kept6" : "kept4", elements);
+            maps.replace("map", ipv6 ? "kept6" : "kept4", elements);
         }
         return maps.text.toString();
     }
 
     /**
-     * Forgets which clients have reconnected from the same port, so that {@link #kept} applies to
+     * Forgets which clients have reconnected from the same port, so that {@link #pinned} applies to
      * them again. This is correct only after all nodes have announced their current connections.
      */
-    public static String bound(Plan plan) {
+    public static String clearReconnected(Plan plan) {
         return "flush set netdev %1$s again4%nflush set netdev %1$s again6%n"
                 .formatted(plan.table());
     }
@@ -89,12 +87,12 @@ public final class Maps {
                 "macs",
                 peers.stream().map(each -> (each.node() + 1) + " : " + each.mac()).toList());
         maps.replace("set", "peers", peers.stream().map(Neighbour::mac).distinct().toList());
-        maps.replace("set", "peers4", known(peers, Neighbour::four));
-        maps.replace("set", "peers6", known(peers, Neighbour::six));
+        maps.replace("set", "peers4", addresses(peers, Neighbour::ipv4));
+        maps.replace("set", "peers6", addresses(peers, Neighbour::ipv6));
         return maps.text.toString();
     }
 
-    private static List<String> known(
+    private static List<String> addresses(
             List<Neighbour> peers, Function<Neighbour, @Nullable IpAddress> address) {
         return peers.stream()
                 .map(address)
@@ -111,21 +109,20 @@ public final class Maps {
         var moving = new ArrayList<String>();
         var answered = new ArrayList<String>();
         for (int bucket = 0; bucket < Buckets.COUNT; bucket++) {
-            int next = owners.now().owner(bucket);
-            int last = settled ? next : owners.before().owner(bucket);
-            boolean moves = next != last;
-            if (next != Buckets.NOBODY && !(moves && held())) {
-                now.add(bucket + " : " + (next + 1));
+            int newOwner = owners.now().owner(bucket);
+            int oldOwner = settled ? newOwner : owners.before().owner(bucket);
+            boolean moves = newOwner != oldOwner;
+            if (newOwner != Buckets.NO_OWNER && !(moves && dropsNewConnections())) {
+                now.add(bucket + " : " + (newOwner + 1));
             }
-            if (last != Buckets.NOBODY) {
-                before.add(bucket + " : " + (last + 1));
+            if (oldOwner != Buckets.NO_OWNER) {
+                before.add(bucket + " : " + (oldOwner + 1));
             }
             if (moves) {
                 moving.add("" + bucket);
             }
-            // While buckets move, a client that asks for the MAC address gets the node that it
-            // already speaks to.
-            if ((last == Buckets.NOBODY ? next : last) == plan.self()) {
+            // While a bucket moves, its old owner keeps answering ARP requests.
+            if ((oldOwner == Buckets.NO_OWNER ? newOwner : oldOwner) == plan.self()) {
                 answered.add("" + bucket);
             }
         }
@@ -136,22 +133,21 @@ public final class Maps {
     }
 
     /**
-     * Whether new connections wait. Under {@code vmac_invisible} all nodes see each packet, and two
-     * nodes that answer the same one would break the connection. So nobody takes new connections of
-     * moving buckets during the first stage.
+     * With {@code vmac_invisible} all nodes see each packet, and two replies would break a
+     * connection. During the first stage, new connections of moving buckets must therefore wait.
      */
-    private boolean held() {
+    private boolean dropsNewConnections() {
         return !plan.directed() && stage == View.Stage.MOVING;
     }
 
-    private static String element(PinnedConnection kept) {
+    private static String element(PinnedConnection pinned) {
         return "%s . %d . %s . %d : %d"
                 .formatted(
-                        kept.address(),
-                        kept.port(),
-                        kept.client(),
-                        kept.clientPort(),
-                        kept.node() + 1);
+                        pinned.address(),
+                        pinned.port(),
+                        pinned.client(),
+                        pinned.clientPort(),
+                        pinned.node() + 1);
     }
 
     private void replace(String kind, String name, List<String> elements) {

@@ -13,14 +13,10 @@ import safekit.core.config.IpAddress;
  */
 public record PinnedConnection(
         IpAddress address, int port, IpAddress client, int clientPort, int node) {
-    /**
-     * The largest number of connections of one family that are kept. Those beyond it break when
-     * their bucket moves.
-     */
-    public static final int MOST = 131_072;
+    /** Connections beyond this limit break when their bucket moves. */
+    public static final int MAX_PER_FAMILY = 131_072;
 
-    /** The same connection on another node. */
-    PinnedConnection at(int other) {
+    PinnedConnection withNode(int other) {
         return new PinnedConnection(address, port, client, clientPort, other);
     }
 }

@@ -37,7 +37,7 @@ public record Plan(
     }
 
     /**
-     * Which packets a group shares out among the nodes.
+     * Which packets a group distributes among the nodes.
      *
      * @param port the destination port, 0 for any
      * @param group the number of the group in the order of the file
@@ -56,14 +56,11 @@ public record Plan(
         return own.node();
     }
 
-    List<IpAddress> addresses(boolean six) {
-        return addresses.stream().filter(address -> address.isSix() == six).toList();
+    List<IpAddress> addresses(boolean ipv6) {
+        return addresses.stream().filter(address -> address.isSix() == ipv6).toList();
     }
 
-    /**
-     * The group that decides which node answers when a client asks for the MAC address of this
-     * virtual IP address; -1 when all nodes answer.
-     */
+    /** The group that decides which node answers ARP requests for the address; -1 if all do. */
     int arpGroup(IpAddress address) {
         return rules.stream()
                 .filter(rule -> rule.protocol() == Group.Protocol.ARP)
@@ -74,10 +71,10 @@ public record Plan(
     }
 
     /** The rules for IPv4 or IPv6 packets, in the order of the file. */
-    List<Rule> packets(boolean six) {
+    List<Rule> ipRules(boolean ipv6) {
         return rules.stream()
                 .filter(rule -> rule.protocol() != Group.Protocol.ARP)
-                .filter(rule -> rule.address().isSix() == six)
+                .filter(rule -> rule.address().isSix() == ipv6)
                 .toList();
     }
 }

@@ -6,22 +6,20 @@ import safekit.core.config.IpAddress;
 import safekit.core.config.module.address.Group;
 
 /**
- * Writes the fixed part of a farm's rules as text for {@code nft -f}: how the traffic of the
- * virtual IP addresses is shared out. The text is one transaction and replaces all rules of the
- * same name.
+ * Generates the fixed part of a farm's rules for {@code nft -f}, as one transaction that replaces
+ * the tables of the same name.
  *
- * <p>A packet for a virtual IP address is hashed to a bucket, and a map says which node owns the
- * bucket. With {@code vmac_directed} the node that gets the packet keeps it or sends it on to the
- * owner. A node takes every packet that another node sends on, so two nodes with different maps
- * never lose a packet or send it in a circle. With {@code vmac_invisible} each node gets every
- * packet and keeps its own.
+ * <p>A packet for a virtual IP address is hashed to a bucket, and a map gives the bucket's owner.
+ * With {@code vmac_directed}, the receiving node accepts the packet or forwards it to the owner.
+ * Forwarded packets are always accepted, so nodes with different maps cannot drop or loop them.
+ * With {@code vmac_invisible}, each node receives every packet and accepts only its own.
  *
  * <p>Nodes are counted from 1 here, because the mark of a new packet is 0.
  */
 public final class Tables {
     private static final String TCP_SYN = "tcp flags & (fin | syn | rst | ack) == syn";
-    private static final String FOUR = "ip daddr . tcp dport . ip saddr . tcp sport";
-    private static final String SIX = "ip6 daddr . tcp dport . ip6 saddr . tcp sport";
+    private static final String IPV4_FLOW = "ip daddr . tcp dport . ip saddr . tcp sport";
+    private static final String IPV6_FLOW = "ip6 daddr . tcp dport . ip6 saddr . tcp sport";
 
     /**
      * The rate limit for ICMP errors that a node copies to the others. Every node gets every error,
@@ -30,7 +28,7 @@ public final class Tables {
      */
     private static final String ICMP_ERROR_LIMIT = "200/second burst 200 packets";
 
-    private static final String REMEMBERED = "flags dynamic, timeout; timeout 60s;";
+    private static final String EXPIRING = "flags dynamic, timeout; timeout 60s;";
 
     private final Plan plan;
     private final StringBuilder text = new StringBuilder();
@@ -39,20 +37,17 @@ public final class Tables {
         this.plan = plan;
     }
 
-    /**
-     * Writes the text that replaces the module's tables by rules without owners of buckets. Until
-     * {@link Maps} are loaded, the node answers nothing and lets nothing in.
-     */
-    public static String replacing(Plan plan) {
+    /** Recreates the tables with empty maps, which drop traffic until {@link Maps} are loaded. */
+    public static String replaceScript(Plan plan) {
         var tables = new Tables(plan);
-        tables.text.append(removing(plan.table()));
+        tables.text.append(removeScript(plan.table()));
         tables.netdev();
         new ArpRules(plan, tables.text).write();
         return tables.text.toString();
     }
 
-    /** Removes all rules of this name; having none is no error. */
-    public static String removing(String table) {
+    /** Removes the tables of this name, if they exist. */
+    public static String removeScript(String table) {
         return List.of("netdev", "arp", "ip6").stream()
                 .map(family -> "table %1$s %2$s%ndelete table %1$s %2$s%n".formatted(family, table))
                 .collect(Collectors.joining());
@@ -72,7 +67,7 @@ public final class Tables {
         packets(false);
         packets(true);
         if (plan.directed()) {
-            errors();
+            icmpErrors();
         }
         ingress();
         line("}");
@@ -95,19 +90,19 @@ public final class Tables {
             String flow = "ipv%1$s_addr . inet_service . ipv%1$s_addr . inet_service";
             line(
                     (" map kept%1$s { type " + flow + " : mark; size %2$d; }")
-                            .formatted(family, PinnedConnection.MOST));
+                            .formatted(family, PinnedConnection.MAX_PER_FAMILY));
             line(
                     (" set again%1$s { type " + flow + "; size 65536; flags dynamic; }")
                             .formatted(family));
             line(
                     (" set begun%1$s { type " + flow + "; size 65536; %2$s }")
-                            .formatted(family, REMEMBERED));
+                            .formatted(family, EXPIRING));
         }
     }
 
     /**
-     * Sends a packet to the node whose number is the packet's mark. The packet gets this node's
-     * source address; with the client's, the switch would look for the client on this node's port.
+     * Delivers a packet to the node whose number is its mark. The source MAC address is replaced,
+     * or the switch would learn the client's address on this node's port.
      */
     private void deliver() {
         line(" chain own {");
@@ -120,22 +115,22 @@ public final class Tables {
         if (plan.directed()) {
             line(
                     "  %s meta mark set 0 counter fwd to \"%s\""
-                            .formatted(readdressed(), plan.device()));
+                            .formatted(rewriteMacs(), plan.device()));
         }
         line("  counter drop");
         line(" }");
     }
 
-    private String readdressed() {
+    private String rewriteMacs() {
         return "ether saddr set %s ether daddr set meta mark map @macs".formatted(plan.own().mac());
     }
 
     // ---- groups
 
     /**
-     * Chooses the node for a packet whose mark is a bucket. A packet that begins a connection goes
-     * to the bucket's new owner. While the bucket moves, the kernel remembers these connections,
-     * because packets of all others still go to the old owner.
+     * Chooses the node for a packet whose mark is a bucket. A SYN goes to the bucket's new owner.
+     * While the bucket moves, the kernel tracks these connections, because all other packets still
+     * go to the old owner.
      */
     private void group(int group) {
         for (String name : List.of("new" + group, "old" + group)) {
@@ -145,45 +140,44 @@ public final class Tables {
             line(" }");
         }
         line(" chain begin%d {".formatted(group));
-        line("  update @begun4 { %s }".formatted(FOUR));
-        line("  update @begun6 { %s }".formatted(SIX));
+        line("  update @begun4 { %s }".formatted(IPV4_FLOW));
+        line("  update @begun6 { %s }".formatted(IPV6_FLOW));
         line("  goto new%d".formatted(group));
         line(" }");
         line(" chain tcp%d {".formatted(group));
         line("  %s meta mark @moving%d goto begin%d".formatted(TCP_SYN, group, group));
         line("  %s goto new%d".formatted(TCP_SYN, group));
-        line("  %s @begun4 goto new%d".formatted(FOUR, group));
-        line("  %s @begun6 goto new%d".formatted(SIX, group));
+        line("  %s @begun4 goto new%d".formatted(IPV4_FLOW, group));
+        line("  %s @begun6 goto new%d".formatted(IPV6_FLOW, group));
         line("  goto old%d".formatted(group));
         line(" }");
     }
 
     // ---- packets
 
-    private void packets(boolean six) {
-        String ip = six ? "ip6" : "ip";
-        String family = six ? "6" : "4";
+    private void packets(boolean ipv6) {
+        String ip = ipv6 ? "ip6" : "ip";
+        String family = ipv6 ? "6" : "4";
         line(" chain v%s {".formatted(family));
         if (plan.directed()) {
-            // A switch may flood a packet that is for another node. That node sends it on itself.
+            // Drop frames that the switch has flooded; the node that they are for handles them.
             line("  ether daddr != %s drop".formatted(plan.own().mac()));
             line("  ether saddr @peers %s saddr != @peers%s goto own".formatted(ip, family));
         }
-        control(six);
-        fragments(six);
-        kept(six ? SIX : FOUR, family);
-        for (Plan.Rule rule : plan.packets(six)) {
-            line("  %s daddr %s %s %s".formatted(ip, rule.address(), port(rule), hashed(rule)));
+        icmp(ipv6);
+        fragments(ipv6);
+        pinned(ipv6 ? IPV6_FLOW : IPV4_FLOW, family);
+        for (Plan.Rule rule : plan.ipRules(ipv6)) {
+            line(
+                    "  %s daddr %s %s %s"
+                            .formatted(ip, rule.address(), port(rule), hashByFilter(rule)));
         }
         line("  counter drop comment \"no rule\"");
         line(" }");
     }
 
-    /**
-     * Writes the rules for connections that stay with a node although their bucket has another
-     * owner. When a client reconnects from the same port, that no longer holds for it.
-     */
-    private void kept(String flow, String family) {
+    /** Sends a pinned connection to its node, until the client reconnects from the same port. */
+    private void pinned(String flow, String family) {
         String node = "meta mark set %s map @kept%s".formatted(flow, family);
         line("  %1$s %2$s update @again%3$s { %4$s }".formatted(TCP_SYN, node, family, flow));
         line("  %s %s != @again%s goto deliver".formatted(node, flow, family));
@@ -193,10 +187,10 @@ public final class Tables {
      * ICMP: the node that receives an echo request replies, and errors go to the node that has the
      * connection.
      */
-    private void control(boolean six) {
+    private void icmp(boolean ipv6) {
         if (!plan.directed()) {
-            line("  meta l4proto %s goto own".formatted(six ? "ipv6-icmp" : "icmp"));
-        } else if (six) {
+            line("  meta l4proto %s goto own".formatted(ipv6 ? "ipv6-icmp" : "icmp"));
+        } else if (ipv6) {
             line("  icmpv6 type { echo-request, nd-neighbor-advert } accept");
             line(
                     "  icmpv6 type { destination-unreachable, packet-too-big, time-exceeded,"
@@ -210,22 +204,21 @@ public final class Tables {
     }
 
     /**
-     * Writes the rules for fragments of packets. Only the first fragment has ports, so all
-     * fragments are hashed by the client's address. Later fragments follow the first rule for their
-     * protocol. That can be another group's rule when the ports of one address are shared out
-     * differently; {@code config} warns of it.
+     * Only the first fragment has ports, so all fragments are hashed by the client's address. Later
+     * fragments follow the first rule for their protocol. That rule can belong to another group if
+     * the ports of one address are balanced differently; {@code config} warns about this.
      */
-    private void fragments(boolean six) {
-        String ip = six ? "ip6" : "ip";
+    private void fragments(boolean ipv6) {
+        String ip = ipv6 ? "ip6" : "ip";
         String first =
-                six ? "exthdr frag exists frag frag-off 0" : "ip frag-off & 0x3fff == 0x2000";
-        String later = six ? "frag frag-off != 0" : "ip frag-off & 0x1fff != 0";
-        line("  %s meta l4proto %s accept".formatted(later, six ? "ipv6-icmp" : "icmp"));
-        for (Plan.Rule rule : plan.packets(six)) {
+                ipv6 ? "exthdr frag exists frag frag-off 0" : "ip frag-off & 0x3fff == 0x2000";
+        String later = ipv6 ? "frag frag-off != 0" : "ip frag-off & 0x1fff != 0";
+        line("  %s meta l4proto %s accept".formatted(later, ipv6 ? "ipv6-icmp" : "icmp"));
+        for (Plan.Rule rule : plan.ipRules(ipv6)) {
             String to = "%s daddr %s".formatted(ip, rule.address());
             String protocol = "meta l4proto " + rule.protocol().word();
-            line("  %s %s %s %s".formatted(to, later, protocol, byAddress(rule)));
-            line("  %s %s %s %s".formatted(to, first, port(rule), byAddress(rule)));
+            line("  %s %s %s %s".formatted(to, later, protocol, hashByAddress(rule)));
+            line("  %s %s %s %s".formatted(to, first, port(rule), hashByAddress(rule)));
         }
         line("  %s counter drop".formatted(first));
     }
@@ -237,20 +230,20 @@ public final class Tables {
                 : "%s dport %d".formatted(protocol, rule.port());
     }
 
-    private String hashed(Plan.Rule rule) {
-        boolean six = rule.address().isSix();
+    private String hashByFilter(Plan.Rule rule) {
+        boolean ipv6 = rule.address().isSix();
         String field =
                 switch (rule.filter()) {
                     case ON_PORT -> rule.protocol().word() + " sport";
-                    // IPv6 packets have no identification.
-                    case ON_IPID -> six ? "ip6 saddr" : "ip id";
-                    case ON_ADDR -> six ? "ip6 saddr" : "ip saddr";
+                    // IPv6 has no IP ID.
+                    case ON_IPID -> ipv6 ? "ip6 saddr" : "ip id";
+                    case ON_ADDR -> ipv6 ? "ip6 saddr" : "ip saddr";
                 };
         String chain = rule.protocol() == Group.Protocol.TCP ? "tcp" : "old";
         return "%s goto %s%d".formatted(bucket(field), chain, rule.group());
     }
 
-    private String byAddress(Plan.Rule rule) {
+    private String hashByAddress(Plan.Rule rule) {
         String field = rule.address().isSix() ? "ip6 saddr" : "ip saddr";
         return "%s goto old%d".formatted(bucket(field), rule.group());
     }
@@ -260,10 +253,10 @@ public final class Tables {
     }
 
     /**
-     * Copies an ICMP error to each node, because nobody knows which node has the connection. Errors
-     * beyond the limit stay with this node.
+     * Copies ICMP errors to all nodes, since any of them may have the connection. Errors beyond the
+     * rate limit are only delivered locally.
      */
-    private void errors() {
+    private void icmpErrors() {
         line(" chain errors {");
         line("  ether saddr @peers accept");
         line("  limit rate over %s counter accept".formatted(ICMP_ERROR_LIMIT));
@@ -271,7 +264,7 @@ public final class Tables {
             if (node != plan.self()) {
                 line(
                         "  meta mark set %d %s dup to \"%s\""
-                                .formatted(node + 1, readdressed(), plan.device()));
+                                .formatted(node + 1, rewriteMacs(), plan.device()));
             }
         }
         line("  meta mark set 0 ether daddr set %s accept".formatted(plan.own().mac()));
@@ -288,7 +281,9 @@ public final class Tables {
                         .formatted(plan.device()));
         for (IpAddress address : plan.addresses()) {
             if (plan.directed() && plan.arpGroup(address) >= 0) {
-                line("  %s goto asked_%s".formatted(ArpRules.requestFor(address), named(address)));
+                line(
+                        "  %s goto asked_%s"
+                                .formatted(ArpRules.requestFor(address), chainSuffix(address)));
             } else if (!plan.directed() && !address.isSix()) {
                 line(
                         "  arp daddr ip %s ether daddr %s meta pkttype set host"
@@ -314,19 +309,19 @@ public final class Tables {
         if (!plan.directed() || group < 0) {
             return;
         }
-        String asker = address.isSix() ? "ip6 saddr" : "arp saddr ip";
-        line(" chain asked_%s {".formatted(named(address)));
+        String source = address.isSix() ? "ip6 saddr" : "arp saddr ip";
+        line(" chain asked_%s {".formatted(chainSuffix(address)));
         if (!address.isSix()) {
             line("  arp operation != request accept");
         }
         line(
                 "  %s meta mark @answered%d meta mark set 0 counter accept"
-                        .formatted(bucket(asker), group));
+                        .formatted(bucket(source), group));
         line("  counter drop");
         line(" }");
     }
 
-    private static String named(IpAddress address) {
+    private static String chainSuffix(IpAddress address) {
         return address.toString().replace('.', '_').replace(':', '_');
     }
 }

@@ -1,12 +1,7 @@
 /**
- * Writes the rules that share out a farm's traffic, as text for {@code nft} (docs/farm.md).
- *
- * <ul>
- *   <li>{@link safekit.core.ha.balance.Plan}: what is balanced on one interface; {@link
- *       safekit.core.ha.balance.Neighbour}: a node there
- *   <li>{@link safekit.core.ha.balance.Tables}: the rules, which change with the configuration and
- *       the neighbours; {@link safekit.core.ha.balance.Maps}: who owns which bucket, which changes
- *       whenever a node comes or goes
- * </ul>
+ * Generates the nftables rules that balance a farm's traffic (docs/design/farms.md). A {@link
+ * safekit.core.ha.balance.Plan} describes one interface. {@link safekit.core.ha.balance.Tables}
+ * turns it into the fixed rules, and {@link safekit.core.ha.balance.Maps} fills in what changes
+ * with the membership.
  */
 package safekit.core.ha.balance;

@@ -1,12 +1,11 @@
 package safekit.core.ha.farm;
 
 /**
- * Computes the bucket in which the kernel's load balancer puts a client. The kernel hashes an
- * address, a port or an identification in network order with {@code jhash} and scales the result to
- * {@link Buckets#COUNT}. Stateless.
+ * Computes a client's bucket as the kernel does: it hashes an address, a port or an IP ID in
+ * network byte order with {@code jhash}, and scales the result to {@link Buckets#COUNT}.
  */
 public final class BucketHash {
-    private static final int START = 0xDEADBEEF;
+    private static final int JHASH_INITVAL = 0xDEADBEEF;
     private static final int BLOCK = 12;
 
     private BucketHash() {}
@@ -17,14 +16,14 @@ public final class BucketHash {
     }
 
     static int hash(byte[] key, int seed) {
-        int a = START + key.length + seed;
+        int a = JHASH_INITVAL + key.length + seed;
         int b = a;
         int c = a;
-        int at = 0;
-        while (key.length - at > BLOCK) {
-            a += word(key, at);
-            b += word(key, at + 4);
-            c += word(key, at + 8);
+        int offset = 0;
+        while (key.length - offset > BLOCK) {
+            a += word(key, offset);
+            b += word(key, offset + 4);
+            c += word(key, offset + 8);
             a = (a - c) ^ Integer.rotateLeft(c, 4);
             c += b;
             b = (b - a) ^ Integer.rotateLeft(a, 6);
@@ -37,15 +36,16 @@ public final class BucketHash {
             a += c;
             c = (c - b) ^ Integer.rotateLeft(b, 4);
             b += a;
-            at += BLOCK;
+            offset += BLOCK;
         }
-        if (at == key.length) {
+        if (offset == key.length) {
             return c;
         }
-        return last(a + word(key, at), b + word(key, at + 4), c + word(key, at + 8));
+        return finalMix(
+                a + word(key, offset), b + word(key, offset + 4), c + word(key, offset + 8));
     }
 
-    private static int last(int first, int second, int third) {
+    private static int finalMix(int first, int second, int third) {
         int c = (third ^ second) - Integer.rotateLeft(second, 14);
         int a = (first ^ c) - Integer.rotateLeft(c, 11);
         int b = (second ^ a) - Integer.rotateLeft(a, 25);
@@ -55,10 +55,10 @@ public final class BucketHash {
         return (c ^ b) - Integer.rotateLeft(b, 24);
     }
 
-    /** Four bytes as a little endian number; bytes behind the end count as 0. */
-    private static int word(byte[] key, int at) {
+    /** Reads four little-endian bytes, padded with zeros past the end of the key. */
+    private static int word(byte[] key, int offset) {
         int word = 0;
-        for (int i = Math.min(at + 4, key.length) - 1; i >= at; i--) {
+        for (int i = Math.min(offset + 4, key.length) - 1; i >= offset; i--) {
             word = (word << 8) | (key[i] & 0xff);
         }
         return word;

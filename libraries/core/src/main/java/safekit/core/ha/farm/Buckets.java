@@ -4,15 +4,14 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Says which node answers the clients of each bucket in a load-balancing group, for one set of
- * members. {@link Preferences} computes it. Immutable.
+ * The owner of each bucket of a load-balancing group, which {@link Preferences} computes for one
+ * set of members. Immutable.
  */
 public final class Buckets {
-    /** How many buckets a group has. */
     public static final int COUNT = 256;
 
     /** The owner of a bucket when no member of the group has any power. */
-    public static final int NOBODY = -1;
+    public static final int NO_OWNER = -1;
 
     private final int[] owners;
 
@@ -20,7 +19,7 @@ public final class Buckets {
         this.owners = owners;
     }
 
-    /** The node that owns this bucket, or {@link #NOBODY}. */
+    /** The node that owns this bucket, or {@link #NO_OWNER}. */
     public int owner(int bucket) {
         return owners[bucket];
     }

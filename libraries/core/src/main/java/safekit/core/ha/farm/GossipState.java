@@ -1,46 +1,45 @@
 package safekit.core.ha.farm;
 
 /**
- * The latest state of all nodes that one node has received, directly or through others. The values
- * are in primitive arrays, because every heartbeat of every node carries them. Not thread-safe; the
- * copy in a {@link Pulse} does not change.
+ * The latest known state of every node, received directly or through other nodes. It uses primitive
+ * arrays because every pulse carries a copy. Not thread-safe; the copy in a {@link Pulse} is never
+ * modified.
  */
 public final class GossipState {
-    private final long[] life;
+    private final long[] counter;
     private final long[] installed;
     private long open;
     private long alive;
 
     public GossipState(int nodes) {
-        life = new long[nodes];
+        counter = new long[nodes];
         installed = new long[nodes];
     }
 
     private GossipState(GossipState other) {
-        life = other.life.clone();
+        counter = other.counter.clone();
         installed = other.installed.clone();
         open = other.open;
         alive = other.alive;
     }
 
-    /** Another object with the same content. */
     public GossipState copy() {
         return new GossipState(this);
     }
 
     public int nodes() {
-        return life.length;
+        return counter.length;
     }
 
     /**
-     * A number that grows by 1 with each pulse of the node, and by more when its process starts
-     * again; 0 = unknown.
+     * The node's heartbeat counter, which grows by 1 with each pulse and jumps when its process
+     * restarts; 0 if unknown.
      */
-    public long life(int node) {
-        return life[node];
+    public long counter(int node) {
+        return counter[node];
     }
 
-    /** The {@link View#number} of the last view that the node uses. */
+    /** The {@link View#number} of the last view that the node has installed. */
     public long installed(int node) {
         return installed[node];
     }
@@ -50,27 +49,24 @@ public final class GossipState {
         return open;
     }
 
-    /** The nodes that the sender takes for alive, bit n = node n. */
+    /** The nodes that the sender considers alive, bit n = node n. */
     public long alive() {
         return alive;
     }
 
-    /** Sets what is known of a node. */
-    public void set(int node, long newLife, long newInstalled, boolean wantsTraffic) {
-        life[node] = newLife;
+    public void set(int node, long newCounter, long newInstalled, boolean wantsTraffic) {
+        counter[node] = newCounter;
         installed[node] = newInstalled;
         open = with(open, node, wantsTraffic);
     }
 
-    /** Sets the nodes that are taken for alive. */
     public void alive(long nodes) {
         alive = nodes;
     }
 
-    /** Takes over what {@code other} knows of {@code node}, if that is newer. */
-    void learn(int node, GossipState other) {
-        if (other.life[node] > life[node]) {
-            set(node, other.life[node], other.installed[node], has(other.open, node));
+    void mergeIfNewer(int node, GossipState other) {
+        if (other.counter[node] > counter[node]) {
+            set(node, other.counter[node], other.installed[node], has(other.open, node));
         }
     }
 
@@ -78,8 +74,8 @@ public final class GossipState {
         return ((nodes >>> node) & 1) != 0;
     }
 
-    static long with(long nodes, int node, boolean there) {
+    static long with(long nodes, int node, boolean present) {
         long bit = 1L << node;
-        return there ? nodes | bit : nodes & ~bit;
+        return present ? nodes | bit : nodes & ~bit;
     }
 }

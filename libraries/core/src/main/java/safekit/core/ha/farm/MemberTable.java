@@ -8,19 +8,17 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.problem.Problem;
 
 /**
- * What one node tells the others about itself and its modules.
+ * What a node publishes about itself and its modules. Methods that are named after a component and
+ * take a value return a modified copy.
  *
- * @param behind the names of running modules that do not use this cluster configuration yet
- * @param peers for each mirror module the position of its other node in the cluster, where known
- * @param installed the ids of all installed modules by name, also of those without configuration; a
- *     node of an older version sends none
- * @param conditions the state of each module, as text of {@link
- *     safekit.core.diagnostics.status.Condition}
- * @param configVersions for each module the number of the last configuration that several nodes got
- *     at once, as in {@link safekit.core.config.delivery.Held}
- * @param problems what the node has found to be wrong, for {@code safekit status}
- * @param maintenance for each module that has any, the text of a {@link
- *     safekit.core.ha.maintenance.Announcement}
+ * @param behind the running modules that do not use this cluster configuration yet
+ * @param peers the cluster index of each mirror's other node, if known
+ * @param installed the ids of all installed modules, configured or not; older versions send none
+ * @param conditions each module's {@link safekit.core.diagnostics.status.Condition} as text
+ * @param configVersions the number of each module's last configuration that was distributed to
+ *     several nodes, as in {@link safekit.core.config.delivery.Held}
+ * @param problems the node's open problems, for {@code safekit status}
+ * @param maintenance each module's {@link safekit.core.ha.maintenance.Announcement} as text, if any
  */
 public record MemberTable(
         Confinfo confinfo,
@@ -50,7 +48,6 @@ public record MemberTable(
                 Map.of());
     }
 
-    /** The same table with other modules that do not use this cluster configuration yet. */
     public MemberTable behind(Set<String> names) {
         return new MemberTable(
                 confinfo,
@@ -64,13 +61,12 @@ public record MemberTable(
                 maintenance);
     }
 
-    /** The same table with the other nodes of its mirror modules. */
-    public MemberTable peers(Map<String, Integer> known) {
+    public MemberTable peers(Map<String, Integer> positions) {
         return new MemberTable(
                 confinfo,
                 modules,
                 behind,
-                known,
+                positions,
                 installed,
                 conditions,
                 configVersions,
@@ -78,7 +74,6 @@ public record MemberTable(
                 maintenance);
     }
 
-    /** The same table with the ids of all installed modules. */
     public MemberTable installed(Map<String, Integer> ids) {
         return new MemberTable(
                 confinfo,
@@ -92,21 +87,19 @@ public record MemberTable(
                 maintenance);
     }
 
-    /** The same table with the state of each module. */
-    public MemberTable conditions(Map<String, String> now) {
+    public MemberTable conditions(Map<String, String> current) {
         return new MemberTable(
                 confinfo,
                 modules,
                 behind,
                 peers,
                 installed,
-                now,
+                current,
                 configVersions,
                 problems,
                 maintenance);
     }
 
-    /** The same table with the numbers of configurations that several nodes got. */
     public MemberTable configVersions(Map<String, Long> numbers) {
         return new MemberTable(
                 confinfo,
@@ -120,7 +113,6 @@ public record MemberTable(
                 maintenance);
     }
 
-    /** The same table with the node's open problems. */
     public MemberTable problems(List<Problem> open) {
         return new MemberTable(
                 confinfo,
@@ -134,7 +126,6 @@ public record MemberTable(
                 maintenance);
     }
 
-    /** The same table with the maintenance of its modules. */
     public MemberTable maintenance(Map<String, String> announced) {
         return new MemberTable(
                 confinfo,
@@ -161,7 +152,7 @@ public record MemberTable(
      *
      * @param date when it was last configured, in seconds since 1970
      * @param signature of its last configuration, 64 lowercase hexadecimal digits
-     * @param shared the settings that all nodes of the module must have alike; {@link
+     * @param shared the settings that all nodes of the module must agree on; {@link
      *     safekit.core.config.compare.SharedSettings} has their names. A node of an older version
      *     sends none
      */
@@ -176,7 +167,6 @@ public record MemberTable(
             shared = Map.copyOf(shared);
         }
 
-        /** A module of a node that does not tell its settings. */
         public Module(String name, Mode mode, int id, long date, String signature) {
             this(name, mode, id, date, signature, Map.of());
         }

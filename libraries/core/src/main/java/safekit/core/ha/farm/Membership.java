@@ -5,147 +5,130 @@ import java.util.List;
 import safekit.core.base.Check;
 
 /**
- * Decides which nodes belong to a farm or to the cluster. Each node sends all that it knows to all
- * others, in each heartbeat (pulse) and on every network, so a node counts as alive for all nodes
- * that can reach it directly or through others. The first live node of the cluster is the leader:
- * it decides the {@link View}, and the others adopt it. In a network partition, each part has its
- * own leader and view.
+ * Decides which nodes belong to a farm or to the cluster (docs/design/farms.md). Each heartbeat
+ * (pulse) carries the sender's whole {@link GossipState}, so a node is alive for all nodes that can
+ * reach it directly or indirectly. The first live node is the leader: it decides the {@link View},
+ * and the others adopt it. Each network partition has its own leader and view.
  *
  * <p>The decisions are deterministic. Times are nanoseconds of a monotonic clock. A pause of this
- * process does not count towards the others' timeouts. Not thread-safe.
+ * process does not count towards the timeouts of other nodes. Not thread-safe.
  */
 public final class Membership {
     /**
      * The configured settings.
      *
-     * @param self this node's position in the cluster
-     * @param nodes how many nodes there are, 1 to 64
-     * @param pulseNanos the time between two pulses
-     * @param leaderLost after how many missed heartbeats a leader is replaced ({@code mlost_count})
-     * @param followerLost after how many missed heartbeats another node counts as gone ({@code
-     *     slost_count})
-     * @param gradual whether traffic moves in stages; without it each view counts at once
+     * @param self the index of this node
+     * @param leaderMisses missed pulses after which the leader is dead ({@code mlost_count})
+     * @param followerMisses the same for any other node ({@code slost_count})
+     * @param gradual whether traffic moves in stages; otherwise each view applies immediately
      */
     public record Settings(
             int self,
             int nodes,
             long pulseNanos,
-            int leaderLost,
-            int followerLost,
+            int leaderMisses,
+            int followerMisses,
             boolean gradual) {
         public Settings {
             Check.that(nodes >= 1 && nodes <= Long.SIZE, "a farm has 1 to 64 nodes");
             Check.that(self >= 0 && self < nodes, "this node is one of them");
         }
 
-        /** After how many missed heartbeats any node counts as gone. */
-        int mostLost() {
-            return Math.max(leaderLost, followerLost);
+        int maxMisses() {
+            return Math.max(leaderMisses, followerMisses);
         }
     }
 
-    /** The events from which this node decides who is a member. */
     public sealed interface Event {
-        /** Time has passed. This event comes at least every half pulse. */
-        record Turn(long now) implements Event {}
+        /** Time has passed. Must be delivered at least every half pulse. */
+        record Tick(long now) implements Event {}
 
-        /** An authentic pulse of another node arrived. */
-        record Heard(Pulse pulse) implements Event {}
+        /** An authenticated pulse has arrived from another node. */
+        record PulseReceived(Pulse pulse) implements Event {}
 
-        /** This node wants to share the traffic from now on, or no longer. */
+        /** This node requests or gives up its share of the traffic. */
         record Open(boolean on) implements Event {}
 
         /** The view of {@link Effect.Install} is in use on this node. */
         record Installed(long number) implements Event {}
     }
 
-    /** What the node must do. */
     public sealed interface Effect {
         /** Sends the pulse to all other nodes on every network. */
         record Send(Pulse pulse) implements Effect {}
 
-        /** Brings a view into use. Answered by {@link Event.Installed}. */
+        /** Puts a view into effect, which is then confirmed by {@link Event.Installed}. */
         record Install(View view) implements Effect {}
     }
 
     private final Settings settings;
     private long lastTickAt;
-    private long running;
+    private long uptime;
     private long nextPulseAt;
-    private final GossipState known;
+    private final GossipState gossip;
     private boolean mustAnnounce;
 
-    /**
-     * For each node, the latest {@link GossipState#life} received over a link that works in both
-     * directions.
-     */
+    /** Each node's latest {@link GossipState#counter} that came over a bidirectional link. */
     private final long[] contact;
 
-    /** For each node when its {@link #contact} arrived, in the process's own running time. */
+    /** The uptime at which each {@link #contact} arrived. */
     private final long[] contactAt;
 
     private View view = View.NONE;
 
-    /** For each node when it was last seen to use the then current view, or to be dead. */
-    private final long[] currentAt;
+    /** The uptime at which each node was last seen to have the current view, or to be dead. */
+    private final long[] upToDateAt;
 
-    /** When the last change of the members began. */
+    /** The uptime at which the last membership change began. */
     private long changedAt;
 
-    /** The highest number of another leader's view that this node has heard of while it leads. */
-    private long challenge;
+    /** The highest view number of another leader that this node has seen while leading. */
+    private long highestRivalView;
 
     /**
-     * A node that has received no heartbeat yet.
+     * Creates a node that has received no pulse yet.
      *
-     * @param life the first heartbeat counter, which grows from process to process. If other nodes
-     *     report a higher one from an earlier process, this node continues above it
-     * @param now the time of the start
+     * @param counter the initial heartbeat counter, which grows from process to process. If other
+     *     nodes report a higher one from an earlier process, this node continues above it
      */
-    public Membership(Settings settings, long life, long now) {
-        Check.that(life > 0, "a life begins above 0");
+    public Membership(Settings settings, long counter, long now) {
+        Check.that(counter > 0, "a life begins above 0");
         this.settings = settings;
         lastTickAt = now;
-        known = new GossipState(settings.nodes());
-        known.set(settings.self(), life, 0, false);
+        gossip = new GossipState(settings.nodes());
+        gossip.set(settings.self(), counter, 0, false);
         contact = new long[settings.nodes()];
         contactAt = new long[settings.nodes()];
-        currentAt = new long[settings.nodes()];
+        upToDateAt = new long[settings.nodes()];
     }
 
-    /** Decides what follows from an event. */
     public List<Effect> step(Event event) {
         var effects = new ArrayList<Effect>();
         switch (event) {
-            case Event.Turn(long now) -> tick(now, effects);
-            case Event.Heard(Pulse pulse) -> receive(pulse, effects);
+            case Event.Tick(long now) -> tick(now, effects);
+            case Event.PulseReceived(Pulse pulse) -> receive(pulse, effects);
             case Event.Open(boolean on) -> announce(installed(), on);
-            case Event.Installed(long number) -> announce(number, open());
+            case Event.Installed(long number) -> announce(number, wantsTraffic());
         }
         return effects;
     }
 
-    /** The view that this node uses. */
     public View view() {
         return view;
     }
 
     /** This node's heartbeat counter. */
-    public long life() {
-        return known.life(settings.self());
+    public long counter() {
+        return gossip.counter(settings.self());
     }
 
-    /**
-     * Whether a node is alive and this {@link GossipState#life} is recent. Otherwise the message
-     * may be a replay.
-     */
-    public boolean recent(int node, long life) {
-        return alive(node) && life >= contact[node] - allowedMisses(node);
+    /** Whether the node is alive and the counter recent. If not, a message may be a replay. */
+    public boolean isRecent(int node, long counter) {
+        return alive(node) && counter >= contact[node] - allowedMisses(node);
     }
 
-    /** Whether this node considers the given node alive. */
     public boolean alive(int node) {
-        boolean fresh = running - contactAt[node] <= allowedMisses(node) * settings.pulseNanos();
+        boolean fresh = uptime - contactAt[node] <= allowedMisses(node) * settings.pulseNanos();
         return node == settings.self() || (contact[node] != 0 && fresh);
     }
 
@@ -158,13 +141,7 @@ public final class Membership {
         return alive;
     }
 
-    /** Whether this node wants to share the traffic. */
-    public boolean wantsTraffic() {
-        return open();
-    }
-
-    /** Whether this node leads. */
-    public boolean leads() {
+    public boolean isLeader() {
         return leader() == settings.self();
     }
 
@@ -176,124 +153,118 @@ public final class Membership {
         return node;
     }
 
-    /** How many heartbeats of that node may be missed. */
     private int allowedMisses(int node) {
-        boolean leads = view.number() > 0 && node == view.leader();
-        return leads ? settings.leaderLost() : settings.followerLost();
+        boolean ledView = view.number() > 0 && node == view.leader();
+        return ledView ? settings.leaderMisses() : settings.followerMisses();
     }
 
     private long installed() {
-        return known.installed(settings.self());
+        return gossip.installed(settings.self());
     }
 
-    private boolean open() {
-        return GossipState.has(known.open(), settings.self());
+    public boolean wantsTraffic() {
+        return GossipState.has(gossip.open(), settings.self());
     }
 
-    /** Makes the next pulse go out at once, because others wait for the news in it. */
+    /** Sends a changed state at the next tick, because other nodes are waiting for it. */
     private void announce(long installed, boolean open) {
-        mustAnnounce |= installed != installed() || open != open();
+        mustAnnounce |= installed != installed() || open != wantsTraffic();
         updateSelf(0, installed, open);
     }
 
     private void updateSelf(long increment, long installed, boolean open) {
-        known.set(settings.self(), life() + increment, installed, open);
+        gossip.set(settings.self(), counter() + increment, installed, open);
     }
 
     // ---- time
 
     private void tick(long now, List<Effect> effects) {
-        running += Math.clamp(now - lastTickAt, 0, settings.pulseNanos());
+        uptime += Math.clamp(now - lastTickAt, 0, settings.pulseNanos());
         lastTickAt = Math.max(now, lastTickAt);
         for (int node = 0; node < settings.nodes(); node++) {
-            boolean current = !alive(node) || known.installed(node) >= view.number();
-            currentAt[node] = current ? running : currentAt[node];
+            boolean current = !alive(node) || gossip.installed(node) >= view.number();
+            upToDateAt[node] = current ? uptime : upToDateAt[node];
         }
-        if (leads() && startupWaitEnded()) {
+        if (isLeader() && startupWaitEnded()) {
             lead(effects);
         }
-        if (running < nextPulseAt && !mustAnnounce) {
+        if (uptime < nextPulseAt && !mustAnnounce) {
             return;
         }
         mustAnnounce = false;
-        nextPulseAt = running + settings.pulseNanos();
-        updateSelf(1, installed(), open());
-        known.alive(alive());
-        effects.add(new Effect.Send(new Pulse(settings.self(), known.copy(), view)));
+        nextPulseAt = uptime + settings.pulseNanos();
+        updateSelf(1, installed(), wantsTraffic());
+        gossip.alive(alive());
+        effects.add(new Effect.Send(new Pulse(settings.self(), gossip.copy(), view)));
     }
 
-    /**
-     * Whether this node has listened long enough since its start. Without any heartbeat, it waits
-     * for the leader's timeout before it leads.
-     */
+    /** A node that has received no view since its start waits one leader timeout before leading. */
     private boolean startupWaitEnded() {
-        return view.number() > 0 || running > settings.leaderLost() * settings.pulseNanos();
+        return view.number() > 0 || uptime > settings.leaderMisses() * settings.pulseNanos();
     }
 
     // ---- the leader
 
     private void lead(List<Effect> effects) {
         long alive = alive();
-        challenge = Math.max(challenge, highestNewerView(alive));
-        long able = alive & ~stuck();
-        long open = known.open() & alive;
-        // If no other node is left, a node whose rules are stuck still answers clients by the rules
-        // that it has.
-        long best = (open & able) == 0 ? open : open & able;
-        long members = mustFinishChange(alive) ? view.members() : best;
-        boolean ours = view.number() > challenge && view.leader() == settings.self();
-        if (!ours || view.members() != members) {
-            long number = Math.max(view.number(), challenge) + 1;
+        highestRivalView = Math.max(highestRivalView, highestNewerView(alive));
+        long healthy = alive & ~stuckNodes();
+        long open = gossip.open() & alive;
+        // If only stuck nodes are left, they keep serving clients with their outdated rules.
+        long eligible = (open & healthy) == 0 ? open : open & healthy;
+        long members = mustFinishChange(alive) ? view.members() : eligible;
+        boolean isOwnView = view.number() > highestRivalView && view.leader() == settings.self();
+        if (!isOwnView || view.members() != members) {
+            long number = Math.max(view.number(), highestRivalView) + 1;
             boolean gradual = settings.gradual();
             install(view.next(number, settings.self(), alive, members, gradual), effects);
-        } else if (view.stage() != View.Stage.SETTLED && allInstalled(able)) {
-            install(view.advanced(), effects);
+        } else if (view.stage() != View.Stage.SETTLED && allInstalled(healthy)) {
+            install(view.nextStage(), effects);
         }
     }
 
     /**
-     * The highest number of a view that a live node uses, for example one that comes back with
-     * views of its own; 0 = none is above ours. This node may know of that node only through
-     * others, and they do not pass those views on.
+     * The highest view number that a live node has installed, or 0 if none is above ours. A node
+     * may return from a partition with newer views and be reachable only through other nodes, which
+     * do not forward those views.
      */
     private long highestNewerView(long alive) {
         long highest = 0;
         for (int node = 0; node < settings.nodes(); node++) {
             if (GossipState.has(alive, node)) {
-                highest = Math.max(highest, known.installed(node));
+                highest = Math.max(highest, gossip.installed(node));
             }
         }
         return highest > view.number() ? highest : 0;
     }
 
     /**
-     * Whether the current change must end before the next one begins. Otherwise connections that
-     * began meanwhile would break. A change does not hold up the next one when one of its nodes is
-     * gone or makes no progress.
+     * Whether the current change must settle before the next begins, so that connections opened
+     * during it survive. This no longer applies once a participant dies or the change times out.
      */
     private boolean mustFinishChange(long alive) {
-        boolean whole = ((view.members() | view.before()) & ~alive) == 0;
-        boolean inTime = running - changedAt <= settings.leaderLost() * settings.pulseNanos();
-        return view.stage() != View.Stage.SETTLED && whole && inTime;
+        boolean allAlive = ((view.members() | view.before()) & ~alive) == 0;
+        boolean inTime = uptime - changedAt <= settings.leaderMisses() * settings.pulseNanos();
+        return view.stage() != View.Stage.SETTLED && allAlive && inTime;
     }
 
     /**
-     * The live nodes that fail to install the view. They get no traffic and are not waited for
-     * until they do. A node that collects the others' connections may spend half of this timeout
+     * The live nodes that fail to install the view. Until they succeed, they get no traffic and are
+     * not waited for. A node that collects pinned connections may spend half of this timeout
      * waiting for an unreachable node.
      */
-    private long stuck() {
-        long patience = 2L * settings.leaderLost() * settings.pulseNanos();
+    private long stuckNodes() {
+        long timeout = 2L * settings.leaderMisses() * settings.pulseNanos();
         long stuck = 0;
         for (int node = 0; node < settings.nodes(); node++) {
-            stuck = GossipState.with(stuck, node, running - currentAt[node] > patience);
+            stuck = GossipState.with(stuck, node, uptime - upToDateAt[node] > timeout);
         }
         return stuck;
     }
 
-    private boolean allInstalled(long able) {
+    private boolean allInstalled(long healthy) {
         for (int node = 0; node < settings.nodes(); node++) {
-            if (GossipState.has(able, node) && known.installed(node) < view.number()) {
+            if (GossipState.has(healthy, node) && gossip.installed(node) < view.number()) {
                 return false;
             }
         }
@@ -301,7 +272,7 @@ public final class Membership {
     }
 
     private void install(View next, List<Effect> effects) {
-        changedAt = next.members() == view.members() ? changedAt : running;
+        changedAt = next.members() == view.members() ? changedAt : uptime;
         view = next;
         mustAnnounce = true;
         effects.add(new Effect.Install(next));
@@ -311,44 +282,48 @@ public final class Membership {
 
     private void receive(Pulse pulse, List<Effect> effects) {
         int self = settings.self();
-        GossipState theirs = pulse.known();
-        if (pulse.from() == self || theirs.nodes() != settings.nodes()) {
+        GossipState remote = pulse.gossip();
+        if (pulse.from() == self || remote.nodes() != settings.nodes()) {
             return;
         }
-        long heardOfUs = theirs.life(self);
-        if (heardOfUs > life()) {
+        long echoedCounter = remote.counter(self);
+        if (echoedCounter > counter()) {
             // Skip far enough ahead that no heartbeat of the earlier process counts as recent.
-            updateSelf(heardOfUs - life() + settings.mostLost() + 1, installed(), open());
+            updateSelf(
+                    echoedCounter - counter() + settings.maxMisses() + 1,
+                    installed(),
+                    wantsTraffic());
             return;
         }
-        // The sender knows a recent pulse of this node, so it hears this node too.
-        boolean mutual = heardOfUs > 0 && heardOfUs >= life() - allowedMisses(self);
+        // A sender that echoes our recent counter also receives our pulses.
+        boolean bidirectional =
+                echoedCounter > 0 && echoedCounter >= counter() - allowedMisses(self);
         for (int node = 0; node < settings.nodes(); node++) {
-            // Anything that is not newer than the last contact was learnt together with it.
-            if (theirs.life(node) > contact[node] && node != self) {
-                known.learn(node, theirs);
-                if (mutual && GossipState.has(theirs.alive(), node)) {
-                    contact[node] = theirs.life(node);
-                    contactAt[node] = running;
+            // Older state was already merged at the last contact.
+            if (remote.counter(node) > contact[node] && node != self) {
+                gossip.mergeIfNewer(node, remote);
+                if (bidirectional && GossipState.has(remote.alive(), node)) {
+                    contact[node] = remote.counter(node);
+                    contactAt[node] = uptime;
                 }
             }
         }
-        if (mutual) {
+        if (bidirectional) {
             follow(pulse.view(), effects);
         }
     }
 
-    private void follow(View theirs, List<Effect> effects) {
-        if (theirs.equals(view)) {
+    private void follow(View remote, List<Effect> effects) {
+        if (remote.equals(view)) {
             return;
         }
-        boolean newer = theirs.number() > view.number();
-        if (leads()) {
-            challenge = Math.max(challenge, theirs.number());
-            // A node that begins to lead continues from the view that the others use.
-            view = view.number() == 0 ? theirs : view;
-        } else if (newer && theirs.leader() == leader()) {
-            install(theirs, effects);
+        boolean newer = remote.number() > view.number();
+        if (isLeader()) {
+            highestRivalView = Math.max(highestRivalView, remote.number());
+            // A new leader continues from the view that the other nodes use.
+            view = view.number() == 0 ? remote : view;
+        } else if (newer && remote.leader() == leader()) {
+            install(remote, effects);
         }
     }
 }

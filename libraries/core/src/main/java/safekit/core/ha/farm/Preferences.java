@@ -7,116 +7,113 @@ import java.util.TreeMap;
 import safekit.core.base.Check;
 
 /**
- * Orders the nodes for each bucket of a load-balancing group: the first node in the order that is a
- * member owns the bucket. All nodes compute the same orders from the configured powers, so they
- * need not agree on a table. When a node leaves, only its own buckets move, and when it comes back
- * it gets the same ones again.
+ * Ranks the nodes for each bucket of a load-balancing group; the highest-ranked member owns the
+ * bucket. All nodes compute the same rankings from the configured weights ({@code power}), so they
+ * need not exchange a table. When a node leaves, only its buckets move, and it gets the same ones
+ * back when it returns.
  *
- * <p>The orders are made place by place. For each set of nodes that may be missing, the buckets
- * that only these nodes have owned so far are shared out, so that each other node then has the part
- * that its power is worth. Places are made only when they are needed. Not thread-safe.
+ * <p>Ranks are computed lazily, one at a time. Buckets that have the same set of nodes in their
+ * higher ranks are distributed so that, without those nodes, each remaining node comes close to its
+ * weighted share. Not thread-safe.
  */
 public final class Preferences {
     private final long[] power;
     private final long candidates;
 
-    /** The orders made so far: the node for each place in the order, then for each bucket. */
-    private final List<int[]> places = new ArrayList<>();
+    /** The nodes of the ranks computed so far, indexed by rank and then by bucket. */
+    private final List<int[]> ranks = new ArrayList<>();
 
     /**
-     * The orders for one group.
-     *
-     * @param power for each node in the order of the cluster, never below 0; a node with 0 gets
-     *     nothing
+     * @param power the non-negative weight of each node; a node with 0 gets no buckets
      */
     public Preferences(long[] power) {
         Check.that(power.length <= Long.SIZE, "a farm has at most 64 nodes");
         this.power = power.clone();
-        long some = 0;
+        long withPower = 0;
         for (int node = 0; node < power.length; node++) {
-            some = GossipState.with(some, node, power[node] > 0);
+            withPower = GossipState.with(withPower, node, power[node] > 0);
         }
-        candidates = some;
+        candidates = withPower;
     }
 
     /** The owners of all buckets while these nodes are members, bit n = node n. */
     public Buckets owners(long members) {
         var owners = new int[Buckets.COUNT];
         if ((candidates & members) == 0) {
-            Arrays.fill(owners, Buckets.NOBODY);
+            Arrays.fill(owners, Buckets.NO_OWNER);
             return new Buckets(owners);
         }
         for (int bucket = 0; bucket < owners.length; bucket++) {
-            owners[bucket] = first(bucket, members);
+            owners[bucket] = firstMember(bucket, members);
         }
         return new Buckets(owners);
     }
 
-    private int first(int bucket, long members) {
-        int place = 0;
+    private int firstMember(int bucket, long members) {
+        int rank = 0;
         while (true) {
-            if (place == places.size()) {
-                places.add(nextPlace());
+            if (rank == ranks.size()) {
+                ranks.add(nextRank());
             }
-            int node = places.get(place)[bucket];
+            int node = ranks.get(rank)[bucket];
             if (GossipState.has(members, node)) {
                 return node;
             }
-            place++;
+            rank++;
         }
     }
 
-    private int[] nextPlace() {
+    private int[] nextRank() {
         var byMissing = new TreeMap<Long, List<Integer>>();
         for (int bucket = 0; bucket < Buckets.COUNT; bucket++) {
-            long before = 0;
-            for (int[] place : places) {
-                before |= 1L << place[bucket];
+            long higherRanked = 0;
+            for (int[] rank : ranks) {
+                higherRanked |= 1L << rank[bucket];
             }
-            byMissing.computeIfAbsent(before, _ -> new ArrayList<>()).add(bucket);
+            byMissing.computeIfAbsent(higherRanked, _ -> new ArrayList<>()).add(bucket);
         }
         var next = new int[Buckets.COUNT];
-        byMissing.forEach((missing, buckets) -> share(missing, buckets, next));
+        byMissing.forEach((missing, buckets) -> distribute(missing, buckets, next));
         return next;
     }
 
-    /** Shares out the buckets that have no owner when exactly these nodes are missing. */
-    private void share(long missing, List<Integer> buckets, int[] next) {
-        int[] lacking = Shares.of(Buckets.COUNT, power, candidates & ~missing);
+    /** Distributes the buckets that have no owner when exactly these nodes are missing. */
+    private void distribute(long missing, List<Integer> buckets, int[] next) {
+        int[] deficit = Shares.of(Buckets.COUNT, power, candidates & ~missing);
         for (int bucket = 0; bucket < Buckets.COUNT; bucket++) {
-            for (int[] place : places) {
-                if (!GossipState.has(missing, place[bucket])) {
-                    lacking[place[bucket]]--;
+            for (int[] rank : ranks) {
+                if (!GossipState.has(missing, rank[bucket])) {
+                    deficit[rank[bucket]]--;
                     break;
                 }
             }
         }
         int node = 0;
         for (int bucket : buckets) {
-            node = places.isEmpty() ? stay(node, lacking) : mostLacking(missing, lacking);
+            node =
+                    ranks.isEmpty()
+                            ? nextWithDeficit(node, deficit)
+                            : largestDeficit(missing, deficit);
             next[bucket] = node;
-            lacking[node]--;
+            deficit[node]--;
         }
     }
 
-    /**
-     * Returns this node or the next one that still lacks buckets, so that in the first place of the
-     * orders each node gets one run of neighbouring buckets.
-     */
-    private static int stay(int node, int[] lacking) {
+    /** Fills one node after the other, so that each gets a contiguous range in the first rank. */
+    private static int nextWithDeficit(int node, int[] deficit) {
         int next = node;
-        while (lacking[next] == 0) {
+        while (deficit[next] == 0) {
             next++;
         }
         return next;
     }
 
-    private int mostLacking(long missing, int[] lacking) {
-        int most = Long.numberOfTrailingZeros(candidates & ~missing);
-        for (int node = most + 1; node < lacking.length; node++) {
-            boolean there = GossipState.has(candidates & ~missing, node);
-            most = there && lacking[node] > lacking[most] ? node : most;
+    private int largestDeficit(long missing, int[] deficit) {
+        int best = Long.numberOfTrailingZeros(candidates & ~missing);
+        for (int node = best + 1; node < deficit.length; node++) {
+            boolean available = GossipState.has(candidates & ~missing, node);
+            best = available && deficit[node] > deficit[best] ? node : best;
         }
-        return most;
+        return best;
     }
 }

@@ -1,11 +1,9 @@
 package safekit.core.ha.farm;
 
 /**
- * The heartbeat that each node sends to all others. It contains all that the node knows, so nodes
- * that cannot reach each other are informed through a third one.
+ * The heartbeat that each node sends to all others.
  *
- * @param from the sender, by its position in the cluster
- * @param known what the sender knows; it does not change any more
- * @param view the view that the sender uses
+ * @param from the index of the sender
+ * @param view the sender's current view
  */
-public record Pulse(int from, GossipState known, View view) {}
+public record Pulse(int from, GossipState gossip, View view) {}

@@ -4,45 +4,38 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * Computes how many buckets each node gets for its power. A node gets its proportional part, but
- * nothing if another node has at least 64 times its power. Stateless.
- */
+/** Computes how many buckets each node gets, in proportion to its weight ({@code power}). */
 final class Shares {
-    /**
-     * A node with this many times the power of another one gets all of its traffic: a chain of
-     * nodes that replace each other.
-     */
+    /** A node gets nothing while another has this many times its weight: a standby chain. */
     private static final int DOMINANCE = 64;
 
     /**
-     * How many bits of a power count, so that its product with a number of buckets fits into a
-     * long.
+     * The significant bits of a weight, so that multiplying it by a bucket count cannot overflow.
      */
     private static final int PRECISION = 40;
 
     private Shares() {}
 
     /**
-     * Shares out {@code total} buckets. Of equal remainders the node that comes first in the
-     * cluster gets the bucket.
+     * Distributes {@code total} buckets by the largest remainder method; ties go to the lower
+     * index.
      *
-     * @param power for each node, never below 0
+     * @param power the non-negative weight of each node
      * @param members the nodes that get a share, bit n = node n
-     * @return the shares by node; all 0 when no member has any power
+     * @return the shares by node; all 0 if no member has any weight
      */
     static int[] of(int total, long[] power, long members) {
         var weights = new long[power.length];
-        long strongest = 0;
+        long maxWeight = 0;
         for (int node = 0; node < power.length; node++) {
             weights[node] = GossipState.has(members, node) ? power[node] : 0;
-            strongest = Math.max(strongest, weights[node]);
+            maxWeight = Math.max(maxWeight, weights[node]);
         }
-        int spare = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(strongest) - PRECISION);
+        int shift = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(maxWeight) - PRECISION);
         long sum = 0;
         for (int node = 0; node < power.length; node++) {
-            boolean counts = weights[node] > strongest / DOMINANCE;
-            weights[node] = counts ? weights[node] >>> spare : 0;
+            boolean significant = weights[node] > maxWeight / DOMINANCE;
+            weights[node] = significant ? weights[node] >>> shift : 0;
             sum += weights[node];
         }
         return sum == 0 ? new int[power.length] : proportional(total, weights, sum);
@@ -51,14 +44,14 @@ final class Shares {
     private static int[] proportional(int total, long[] weights, long sum) {
         var parts = new int[weights.length];
         List<Integer> byRemainder = new ArrayList<>();
-        int rest = total;
+        int remaining = total;
         for (int node = 0; node < weights.length; node++) {
             parts[node] = (int) (total * weights[node] / sum);
-            rest -= parts[node];
+            remaining -= parts[node];
             byRemainder.add(node);
         }
         byRemainder.sort(Comparator.comparingLong(node -> -(total * weights[node] % sum)));
-        for (int node : byRemainder.subList(0, rest)) {
+        for (int node : byRemainder.subList(0, remaining)) {
             parts[node]++;
         }
         return parts;

@@ -1,24 +1,20 @@
 package safekit.core.ha.farm;
 
 /**
- * What the leader has decided about the members of a farm. A view with a higher number replaces one
- * with a lower number.
+ * The leader's decision about the members of a farm. A higher number supersedes a lower one.
  *
- * @param number grows with each decision, whoever leads; 0 = no decision yet
- * @param leader the node that has decided
+ * @param number increases with each decision, also across leaders; 0 before the first
  * @param members the nodes that share the traffic, bit n = node n
  * @param before the live nodes that shared the traffic before this change; equal to {@code members}
- *     when nothing moves between live nodes
- * @param stage how far the change has come
+ *     if no traffic moves between live nodes
  */
 public record View(long number, int leader, long members, long before, Stage stage) {
-    /** The view before a leader has decided anything. */
     public static final View NONE = new View(0, 0, 0, 0, Stage.SETTLED);
 
     /**
-     * How traffic moves from one map of buckets to the next, so that at no moment nobody or the
-     * wrong node answers. Each stage begins when all live nodes have reached the one before. The
-     * positions of the constants are sent: add new ones at the end.
+     * The stages in which traffic moves to a new bucket map without breaking connections. Each
+     * begins when all live nodes have installed the previous one. The ordinals are part of the wire
+     * format, so add new constants at the end.
      */
     public enum Stage {
         /** All nodes use only the new map. */
@@ -28,38 +24,33 @@ public record View(long number, int leader, long members, long before, Stage sta
          * owner.
          */
         MOVING,
-        /** The old owners tell all nodes which connections stay with them. */
-        KEEPING
+        /** The old owners report to all nodes which connections stay with them. */
+        PINNING
     }
 
-    /** Whether a node is a member. */
     public boolean has(int node) {
         return ((members >>> node) & 1) != 0;
     }
 
     /**
-     * Makes the view that follows this one when the leader decides anew.
+     * Creates the first view of a membership change.
      *
-     * @param by the leader that decides
-     * @param alive the live nodes
-     * @param newMembers the nodes that share the traffic from now on
      * @param gradual whether traffic moves between live nodes in stages
      */
-    View next(long newNumber, int by, long alive, long newMembers, boolean gradual) {
+    View next(long newNumber, int newLeader, long alive, long newMembers, boolean gradual) {
         long sharing = (stage == Stage.SETTLED ? members : before) & alive;
         boolean moves = gradual && sharing != 0 && sharing != newMembers;
         return new View(
                 newNumber,
-                by,
+                newLeader,
                 newMembers,
                 moves ? sharing : newMembers,
                 moves ? Stage.MOVING : Stage.SETTLED);
     }
 
-    /** The next stage of the same change. */
-    View advanced() {
+    View nextStage() {
         return stage == Stage.MOVING
-                ? new View(number + 1, leader, members, before, Stage.KEEPING)
+                ? new View(number + 1, leader, members, before, Stage.PINNING)
                 : new View(number + 1, leader, members, members, Stage.SETTLED);
     }
 }

@@ -27,13 +27,13 @@ public final class PinnedConnectionCodec {
     private PinnedConnectionCodec() {}
 
     /** A request, or a part of the response. */
-    public sealed interface Said {
+    public sealed interface Message {
         /** The number of the view for which the connections are pinned. */
         long view();
     }
 
-    /** Asks for {@code count} parts from this one on. */
-    public record Ask(long view, int from, int count) implements Said {}
+    /** Requests {@code count} parts, starting at {@code from}. */
+    public record Request(long view, int from, int count) implements Message {}
 
     /**
      * One part of the list.
@@ -41,7 +41,7 @@ public final class PinnedConnectionCodec {
      * @param parts how many parts there are, at least 1
      * @param content the connections; {@link #connections} reads them
      */
-    public record Part(long view, int number, int parts, Bytes content) implements Said {}
+    public record Part(long view, int number, int parts, Bytes content) implements Message {}
 
     /** Writes a datagram at the buffer's position; see {@link PulseCodec#datagram}. */
     public static void datagram(
@@ -50,16 +50,16 @@ public final class PinnedConnectionCodec {
             int lan,
             long incarnation,
             long sequence,
-            Said message,
+            Message message,
             Seals seals) {
         Header header = Header.ours(me, Kind.CONNECTIONS, lan, incarnation, sequence);
         Envelope.write(out, header, writer -> write(writer, message), seals);
     }
 
-    private static void write(Writer out, Said message) {
+    private static void write(Writer out, Message message) {
         out.u64(message.view());
         switch (message) {
-            case Ask ask -> out.flag(false).u16(ask.from()).u16(ask.count());
+            case Request request -> out.flag(false).u16(request.from()).u16(request.count());
             case Part part -> {
                 out.flag(true).u16(part.number()).u16(part.parts());
                 out.bytes16(part.content().toArray(), PART_MAX);
@@ -68,14 +68,14 @@ public final class PinnedConnectionCodec {
     }
 
     /** Reads a message that is already decrypted. */
-    public static Said read(Reader in) throws Refused {
+    public static Message read(Reader in) throws Refused {
         long view = in.positive64("view");
         boolean part = in.flag("part");
         int number = in.u16("number");
         int count = in.u16("count");
         if (!part) {
             in.end("question");
-            return new Ask(view, number, count);
+            return new Request(view, number, count);
         }
         Bytes content = Bytes.copyOf(in.bytes16("connections", PART_MAX));
         in.end("part");
@@ -111,9 +111,9 @@ public final class PinnedConnectionCodec {
     }
 
     private static void write(Writer out, PinnedConnection connection) {
-        boolean six = connection.address().isSix();
-        Check.that(six == connection.client().isSix(), "both ends are of one family");
-        out.flag(six);
+        boolean ipv6 = connection.address().isSix();
+        Check.that(ipv6 == connection.client().isSix(), "both ends are of one family");
+        out.flag(ipv6);
         address(out, connection.address());
         out.u16(connection.port());
         address(out, connection.client());
@@ -133,18 +133,18 @@ public final class PinnedConnectionCodec {
         var in = new Reader(ByteBuffer.wrap(content.toArray()), false);
         var found = new ArrayList<PinnedConnection>();
         while (in.remaining() > 0) {
-            boolean six = in.flag("IPv6");
-            IpAddress address = address(in, six);
+            boolean ipv6 = in.flag("IPv6");
+            IpAddress address = address(in, ipv6);
             int port = in.u16("port");
             found.add(
                     new PinnedConnection(
-                            address, port, address(in, six), in.u16("client port"), node));
+                            address, port, address(in, ipv6), in.u16("client port"), node));
         }
         return found;
     }
 
-    private static IpAddress address(Reader in, boolean six) throws Refused {
-        return six
+    private static IpAddress address(Reader in, boolean ipv6) throws Refused {
+        return ipv6
                 ? new IpAddress(128, in.u64("address"), in.u64("address"))
                 : new IpAddress(32, 0, in.i32("address") & 0xffff_ffffL);
     }

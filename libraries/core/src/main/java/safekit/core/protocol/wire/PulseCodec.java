@@ -27,7 +27,7 @@ public final class PulseCodec {
     private static final int VIEWS = Integer.MAX_VALUE;
 
     /** The limit of a node's liveness counter: never reached, and far from an overflow. */
-    private static final long LIFE_MAX = 1L << 62;
+    private static final long COUNTER_MAX = 1L << 62;
 
     private static final int MAC = 6;
 
@@ -38,8 +38,8 @@ public final class PulseCodec {
      *
      * @param interfaces one for each {@code <interface>} of the module, in the order of the file
      */
-    public record Told(Pulse pulse, List<Neighbour> interfaces) {
-        public Told {
+    public record Payload(Pulse pulse, List<Neighbour> interfaces) {
+        public Payload {
             interfaces = List.copyOf(interfaces);
         }
     }
@@ -56,7 +56,7 @@ public final class PulseCodec {
             int lan,
             long incarnation,
             long sequence,
-            Told payload,
+            Payload payload,
             Seals seals) {
         Check.that(payload.pulse().from() == me.node(), "a node sends its own pulses");
         int start = out.position();
@@ -66,28 +66,28 @@ public final class PulseCodec {
     }
 
     /** Reads a message that is already decrypted. */
-    public static Told read(Envelope message, Identity me) throws Refused {
+    public static Payload read(Envelope message, Identity me) throws Refused {
         Reader in = message.body();
-        GossipState known = known(in, me.nodes());
+        GossipState gossip = readGossip(in, me.nodes());
         View view = view(in, me.nodes());
         int node = message.header().node();
         int count = in.count8("interfaces", INTERFACES);
         var interfaces = new ArrayList<Neighbour>(count);
         for (int i = 0; i < count; i++) {
             String mac = HexFormat.ofDelimiter(":").formatHex(in.exactly("MAC address", MAC));
-            IpAddress four = address(32, 0, in.i32("IPv4 address") & 0xffff_ffffL);
-            IpAddress six = address(128, in.u64("IPv6 address"), in.u64("IPv6 address"));
-            interfaces.add(new Neighbour(node, mac, four, six));
+            IpAddress ipv4 = address(32, 0, in.i32("IPv4 address") & 0xffff_ffffL);
+            IpAddress ipv6 = address(128, in.u64("IPv6 address"), in.u64("IPv6 address"));
+            interfaces.add(new Neighbour(node, mac, ipv4, ipv6));
         }
         in.end("pulse");
-        return new Told(new Pulse(node, known, view), interfaces);
+        return new Payload(new Pulse(node, gossip, view), interfaces);
     }
 
-    private static void write(Writer out, Told payload) {
-        GossipState known = payload.pulse().known();
-        out.u8(known.nodes()).u64(known.open()).u64(known.alive());
-        for (int node = 0; node < known.nodes(); node++) {
-            out.u64(known.life(node)).i32(number(known.installed(node)));
+    private static void write(Writer out, Payload payload) {
+        GossipState gossip = payload.pulse().gossip();
+        out.u8(gossip.nodes()).u64(gossip.open()).u64(gossip.alive());
+        for (int node = 0; node < gossip.nodes(); node++) {
+            out.u64(gossip.counter(node)).i32(number(gossip.installed(node)));
         }
         View view = payload.pulse().view();
         out.i32(number(view.number())).u8(view.leader());
@@ -95,10 +95,10 @@ public final class PulseCodec {
         out.u8(payload.interfaces().size());
         for (Neighbour each : payload.interfaces()) {
             out.raw(HexFormat.ofDelimiter(":").parseHex(each.mac()));
-            IpAddress four = each.four();
-            IpAddress six = each.six();
-            out.i32(four == null ? 0 : (int) four.low());
-            out.u64(six == null ? 0 : six.high()).u64(six == null ? 0 : six.low());
+            IpAddress ipv4 = each.ipv4();
+            IpAddress ipv6 = each.ipv6();
+            out.i32(ipv4 == null ? 0 : (int) ipv4.low());
+            out.u64(ipv6 == null ? 0 : ipv6.high()).u64(ipv6 == null ? 0 : ipv6.low());
         }
     }
 
@@ -107,24 +107,24 @@ public final class PulseCodec {
         return (int) view;
     }
 
-    private static GossipState known(Reader in, int nodes) throws Refused {
+    private static GossipState readGossip(Reader in, int nodes) throws Refused {
         int count = in.u8("nodes");
         if (count != nodes) {
             throw in.malformed("nodes", "" + count, "" + nodes);
         }
         long open = nodes(in, "nodes that want traffic", nodes);
         long alive = nodes(in, "living nodes", nodes);
-        var known = new GossipState(nodes);
+        var gossip = new GossipState(nodes);
         for (int node = 0; node < nodes; node++) {
-            long life = in.positive64("life");
-            if (life > LIFE_MAX) {
-                throw in.malformed("life", "" + life, "at most " + LIFE_MAX);
+            long counter = in.positive64("life");
+            if (counter > COUNTER_MAX) {
+                throw in.malformed("life", "" + counter, "at most " + COUNTER_MAX);
             }
             long installed = in.count32("view of a node", VIEWS);
-            known.set(node, life, installed, ((open >>> node) & 1) != 0);
+            gossip.set(node, counter, installed, ((open >>> node) & 1) != 0);
         }
-        known.alive(alive);
-        return known;
+        gossip.alive(alive);
+        return gossip;
     }
 
     private static View view(Reader in, int nodes) throws Refused {

@@ -83,7 +83,7 @@ public final class TableCodec {
     /**
      * One part of the table of one node. The node itself sends it, or another one that has it.
      *
-     * @param life the sender's liveness counter, by which receivers detect old messages
+     * @param counter the sender's liveness counter, by which receivers detect old messages
      * @param wanted the nodes whose tables the sender lacks, bit n = node n
      * @param about the node that the table is about, in the order of the cluster
      * @param version grows with each change of that table, also from process to process
@@ -91,7 +91,7 @@ public final class TableCodec {
      * @param content a piece of the table
      */
     public record Part(
-            long life,
+            long counter,
             long wanted,
             int about,
             long version,
@@ -113,14 +113,14 @@ public final class TableCodec {
     }
 
     private static void write(Writer out, Part part) {
-        out.u64(part.life()).u64(part.wanted()).u8(part.about()).u64(part.version());
+        out.u64(part.counter()).u64(part.wanted()).u8(part.about()).u64(part.version());
         out.u8(part.number()).u8(part.parts());
         out.bytes16(part.content().toArray(), PART_MAX);
     }
 
     /** Reads a message that is already decrypted. */
     public static Part read(Reader in, int nodes) throws Refused {
-        long life = in.positive64("life");
+        long counter = in.positive64("life");
         long wanted = PulseCodec.nodes(in, "wanted tables", nodes);
         int about = in.u8("node");
         long version = in.positive64("version");
@@ -134,7 +134,7 @@ public final class TableCodec {
         if (parts > PARTS || number >= parts) {
             throw in.malformed("part", number + " of " + parts, "one of at most " + PARTS);
         }
-        return new Part(life, wanted, about, version, number, parts, content);
+        return new Part(counter, wanted, about, version, number, parts, content);
     }
 
     /**

@@ -19,14 +19,14 @@ class UpgradeTest {
     private static final String NEW = "1.0~20261221.bb";
 
     /**
-     * A node in words, such as {@code node1 old db=PRIM web=UP}. The names of farms begin with
-     * {@code web}, those of light modules with {@code light}. A state in small letters is
-     * Transient, and a module that is FAILED has ended by itself.
+     * Parses a node such as {@code node1 old db=PRIM web=UP}. Farm names begin with {@code web},
+     * and light module names with {@code light}. A lowercase state is Transient, and FAILED means
+     * that the module has stopped without a command.
      */
-    private static NodeReport node(String words) {
-        String[] all = words.split(" ", -1);
+    private static NodeReport node(String description) {
+        String[] all = description.split(" ", -1);
         if (all[1].equals("silent")) {
-            return NodeReport.silent(all[0], "it does not answer");
+            return NodeReport.unreachable(all[0], "it does not answer");
         }
         var modules = new ArrayList<NodeReport.Module>();
         for (String each : Arrays.asList(all).subList(2, all.length)) {
@@ -61,7 +61,7 @@ class UpgradeTest {
         return Arrays.stream(nodes).map(UpgradeTest::node).toList();
     }
 
-    /** The whole plan; of the end only whether all is well. */
+    /** Summarizes the plan, with only the verdict for its last step. */
     private static String plan(String... nodes) {
         return plan(false, nodes);
     }
@@ -90,13 +90,13 @@ class UpgradeTest {
     }
 
     @Test
-    void the_secondary_comes_first_then_a_swap() {
+    void secondary_restarts_first_and_a_switchover_follows() {
         assertThat(plan("node1 old db=PRIM", "node2 old db=SECOND"))
                 .isEqualTo("restart node2, swap db to node2, restart node1, well");
     }
 
     @Test
-    void whoever_was_interrupted_begins_where_it_ended() {
+    void interrupted_upgrade_resumes_where_it_stopped() {
         assertThat(plan("node1 old db=PRIM", "node2 new db=SECOND"))
                 .isEqualTo("swap db to node2, restart node1, well");
         assertThat(plan("node1 old db=SECOND", "node2 new db=PRIM"))
@@ -105,7 +105,7 @@ class UpgradeTest {
     }
 
     @Test
-    void with_primaries_on_both_nodes_the_one_with_fewer_comes_first() {
+    void node_with_fewer_primaries_restarts_first() {
         assertThat(plan("node1 old a=PRIM b=PRIM c=SECOND", "node2 old a=SECOND b=SECOND c=PRIM"))
                 .isEqualTo(
                         "swap c to node1, restart node2, swap a to node2, swap b to node2,"
@@ -119,7 +119,7 @@ class UpgradeTest {
     }
 
     @Test
-    void what_nobody_can_take_over_is_interrupted_only_by_the_word_for_it() {
+    void module_without_standby_is_interrupted_only_with_the_interrupt_option() {
         String[] alone = {"node1 old db=ALONE", "node2 old db=STOP"};
         assertThat(plan(alone)).isEqualTo("restart node2, refused");
         assertThat(end(alone))
@@ -132,7 +132,7 @@ class UpgradeTest {
     }
 
     @Test
-    void who_agrees_to_a_plan_agrees_to_the_interruptions_that_it_names() {
+    void confirming_a_plan_permits_only_the_interruptions_that_it_lists() {
         List<NodeReport> before = nodes("node1 old db=ALONE web=UP", "node2 old db=STOP web=UP");
         Set<String> agreed = Upgrade.interrupted(Upgrade.plan(before, true));
         assertThat(agreed).containsExactly("db");
@@ -156,7 +156,7 @@ class UpgradeTest {
     }
 
     @Test
-    void nothing_is_missing_for_a_light_module() {
+    void refusal_for_a_light_module_does_not_suggest_a_missing_node() {
         assertThat(end("node1 old light=UP", "node2 old light=UP"))
                 .startsWith("node1: light would be interrupted, as by each restart")
                 .doesNotContain("safekit status")
@@ -166,7 +166,7 @@ class UpgradeTest {
     }
 
     @Test
-    void a_silent_node_takes_nothing_over_and_is_named_at_the_end() {
+    void unreachable_node_is_no_standby_and_is_reported_at_the_end() {
         assertThat(plan("node1 old db=PRIM web=UP", "node2 silent")).isEqualTo("refused");
         String[] three = {"node1 old db=PRIM", "node2 old db=SECOND", "node3 silent"};
         assertThat(plan(three)).isEqualTo("restart node2, swap db to node2, restart node1, partly");
@@ -175,7 +175,7 @@ class UpgradeTest {
     }
 
     @Test
-    void a_secondary_whose_primary_is_silent_does_not_restart() {
+    void secondary_with_an_unreachable_primary_does_not_restart() {
         String[] orphan = {"node1 silent", "node2 old db=SECOND"};
         assertThat(plan(orphan)).isEqualTo("refused");
         assertThat(plan(true, orphan)).isEqualTo("refused");
@@ -183,16 +183,16 @@ class UpgradeTest {
     }
 
     @Test
-    void no_node_follows_one_on_which_the_newer_version_has_lost_a_module() {
-        String[] red = {"node1 new web=FAILED", "node2 old web=UP", "node3 old web=UP"};
-        assertThat(plan(true, red)).isEqualTo("refused");
-        assertThat(end(red)).contains("safekit -H node1 why -m web");
+    void upgrade_stops_when_a_module_fails_on_an_upgraded_node() {
+        String[] failed = {"node1 new web=FAILED", "node2 old web=UP", "node3 old web=UP"};
+        assertThat(plan(true, failed)).isEqualTo("refused");
+        assertThat(end(failed)).contains("safekit -H node1 why -m web");
         assertThat(plan("node1 new web=STOP", "node2 old web=UP", "node3 old web=UP"))
                 .isEqualTo("restart node2, restart node3, well");
     }
 
     @Test
-    void a_copy_is_awaited() {
+    void upgrade_waits_for_a_resync() {
         assertThat(plan("node1 old db=ALONE", "node2 new db=second"))
                 .isEqualTo("wait, swap db to node2, restart node1, well");
         assertThat(plan("node1 old db=ALONE", "node2 new db=SECOND"))
@@ -202,7 +202,7 @@ class UpgradeTest {
     }
 
     @Test
-    void nothing_begins_before_all_have_the_package() {
+    void upgrade_requires_the_package_on_all_nodes() {
         String[] mixed = {"node1 old db=PRIM", "node2 lacks db=SECOND", "node3 lacks"};
         assertThat(plan(mixed)).isEqualTo("refused");
         assertThat(end(mixed))
@@ -235,12 +235,12 @@ class UpgradeTest {
     }
 
     @Test
-    void what_a_node_tells_can_be_read_by_versions_that_know_less() {
+    void report_parser_skips_unknown_lines() {
         NodeReport report = node("node1 old db=PRIM web=up");
         var lines = new ArrayList<>(report.print());
         lines.addFirst("colour=blue");
         assertThat(NodeReport.parse("node1", lines)).isEqualTo(report);
-        assertThat(NodeReport.parse("node1", List.of("running=1")).isSilent()).isTrue();
+        assertThat(NodeReport.parse("node1", List.of("running=1")).isUnreachable()).isTrue();
     }
 
     private static Step.Progress after(Step step, String... nodes) {
@@ -251,15 +251,15 @@ class UpgradeTest {
     void a_swap_is_done_when_both_have_their_new_roles() {
         var swap = new Step.Swap("db", "node1", "node2");
         assertThat(after(swap, "node1 old db=PRIM", "node2 new db=SECOND"))
-                .isEqualTo(Step.Progress.STANDS);
+                .isEqualTo(Step.Progress.STALLED);
         assertThat(after(swap, "node1 old db=second", "node2 new db=PRIM"))
-                .isEqualTo(Step.Progress.MOVES);
+                .isEqualTo(Step.Progress.IN_TRANSITION);
         assertThat(after(swap, "node1 old db=SECOND", "node2 new db=PRIM"))
                 .isEqualTo(Step.Progress.DONE);
     }
 
     @Test
-    void a_resync_that_the_primary_measures_may_take_long() {
+    void resync_reported_by_the_primary_gets_the_long_timeout() {
         var alone = new DisplayState(ModuleState.ALONE, Substate.Ready);
         var sending = Condition.running(alone, Condition.Copy.GOOD, 40, "");
         var primary = new NodeReport.Module("db", Mode.MIRROR, sending, false);
@@ -269,8 +269,8 @@ class UpgradeTest {
                         node("node2 new db=second"));
         var restart = new Step.Restart("node2", List.of(module("db", "SECOND")), List.of());
 
-        assertThat(restart.progress(now)).isEqualTo(Step.Progress.COPIES);
-        assertThat(Upgrade.moving(now))
+        assertThat(restart.progress(now)).isEqualTo(Step.Progress.RESYNCING);
+        assertThat(Upgrade.transitions(now))
                 .anyMatch(each -> each.endsWith("on node2, 40 % are copied"));
     }
 
@@ -282,10 +282,12 @@ class UpgradeTest {
                         List.of(module("db", "SECOND"), module("waits", "WAIT")),
                         List.of());
         assertThat(after(restart, "node1 old db=PRIM", "node2 silent"))
-                .isEqualTo(Step.Progress.MOVES);
-        assertThat(after(restart, "node2 old db=SECOND waits=WAIT")).isEqualTo(Step.Progress.MOVES);
-        assertThat(after(restart, "node2 new db=second waits=WAIT")).isEqualTo(Step.Progress.MOVES);
-        assertThat(after(restart, "node2 new db=STOP waits=WAIT")).isEqualTo(Step.Progress.STANDS);
+                .isEqualTo(Step.Progress.IN_TRANSITION);
+        assertThat(after(restart, "node2 old db=SECOND waits=WAIT"))
+                .isEqualTo(Step.Progress.IN_TRANSITION);
+        assertThat(after(restart, "node2 new db=second waits=WAIT"))
+                .isEqualTo(Step.Progress.IN_TRANSITION);
+        assertThat(after(restart, "node2 new db=STOP waits=WAIT")).isEqualTo(Step.Progress.STALLED);
         assertThat(after(restart, "node2 new db=SECOND waits=WAIT")).isEqualTo(Step.Progress.DONE);
     }
 }

@@ -15,7 +15,7 @@ class BitmapTest {
     }
 
     @Test
-    void two_nodes_print_the_samples() {
+    void two_nodes_print_complementary_bitmaps() {
         String ones = "ffffffff:ffffffff:ffffffff:ffffffff";
         String none = "00000000:00000000:00000000:00000000";
         assertThat(Bitmap.of(halves(), 1, false)).isEqualTo(none + ":" + ones);
@@ -27,7 +27,7 @@ class BitmapTest {
     }
 
     @Test
-    void a_node_alone_prints_ones() {
+    void single_node_prints_all_ones() {
         var owners = new int[256];
         Arrays.fill(owners, 2);
         String ones = "ffffffff:".repeat(7) + "ffffffff";

@@ -20,7 +20,7 @@ class BucketHashTest {
         "fd7700000000000000000000000000c1, 90634045, 144",
         "20010db8000000000000000000000001, cc0174a2, 204"
     })
-    void the_bucket_is_the_kernels(String bytes, String hash, int bucket) {
+    void hash_and_bucket_match_the_kernel(String bytes, String hash, int bucket) {
         byte[] key = HexFormat.of().parseHex(bytes);
         assertThat(HexFormat.of().toHexDigits(BucketHash.hash(key, SEED))).isEqualTo(hash);
         assertThat(BucketHash.bucket(key, SEED)).isEqualTo(bucket);

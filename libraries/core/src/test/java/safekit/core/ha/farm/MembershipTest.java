@@ -6,99 +6,99 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What an attacker achieves who has recorded the pulses of two nodes and repeats them later. */
+/** Liveness and replay protection between two nodes. */
 class MembershipTest {
     private static final long PULSE = 100;
-    private static final long FIRST = 1L << 40;
+    private static final long INITIAL_COUNTER = 1L << 40;
 
     private long now;
-    private final Node one = new Node(0, FIRST);
-    private final Node two = new Node(1, FIRST);
+    private final Node one = new Node(0, INITIAL_COUNTER);
+    private final Node two = new Node(1, INITIAL_COUNTER);
 
     /** One process, and all pulses that it has sent. */
     private final class Node {
-        private final List<Pulse> said = new ArrayList<>();
+        private final List<Pulse> sent = new ArrayList<>();
         private Membership machine;
 
-        Node(int self, long life) {
+        Node(int self, long counter) {
             machine =
                     new Membership(
-                            new Membership.Settings(self, 2, PULSE, 20, 10, false), life, now);
+                            new Membership.Settings(self, 2, PULSE, 20, 10, false), counter, now);
         }
 
         void step(Membership.Event event) {
             for (Membership.Effect effect : machine.step(event)) {
                 if (effect instanceof Membership.Effect.Send(Pulse pulse)) {
-                    said.add(pulse);
+                    sent.add(pulse);
                 }
             }
         }
 
-        void hear(Node other, int from) {
-            List.copyOf(other.said.subList(from, other.said.size()))
-                    .forEach(pulse -> step(new Membership.Event.Heard(pulse)));
+        void receiveFrom(Node other, int from) {
+            List.copyOf(other.sent.subList(from, other.sent.size()))
+                    .forEach(pulse -> step(new Membership.Event.PulseReceived(pulse)));
         }
     }
 
-    private void talk(int pulses) {
+    private void runPulses(int pulses) {
         for (int i = 0; i < pulses; i++) {
             now += PULSE;
-            int ones = one.said.size();
-            int twos = two.said.size();
-            one.step(new Membership.Event.Turn(now));
-            two.step(new Membership.Event.Turn(now));
-            one.hear(two, twos);
-            two.hear(one, ones);
+            int sentByOne = one.sent.size();
+            int sentByTwo = two.sent.size();
+            one.step(new Membership.Event.Tick(now));
+            two.step(new Membership.Event.Tick(now));
+            one.receiveFrom(two, sentByTwo);
+            two.receiveFrom(one, sentByOne);
         }
     }
 
     @Test
-    void two_nodes_that_hear_each_other_live_and_one_leads() {
-        talk(30);
+    void connected_nodes_are_alive_and_the_first_leads() {
+        runPulses(30);
         assertThat(one.machine.alive()).isEqualTo(3);
         assertThat(two.machine.alive()).isEqualTo(3);
-        assertThat(one.machine.leads()).isTrue();
+        assertThat(one.machine.isLeader()).isTrue();
         assertThat(two.machine.view()).isEqualTo(one.machine.view());
     }
 
     @Test
-    void a_recorded_conversation_does_not_bring_a_node_back_to_a_new_process() {
-        talk(100);
-        var again = new Node(0, 2 * FIRST);
-        for (Pulse pulse : two.said) {
+    void replayed_pulses_do_not_revive_a_node_for_a_new_process() {
+        runPulses(100);
+        var restarted = new Node(0, 2 * INITIAL_COUNTER);
+        for (Pulse pulse : two.sent) {
             now += PULSE / 2;
-            again.step(new Membership.Event.Turn(now));
-            again.step(new Membership.Event.Heard(pulse));
-            assertThat(again.machine.alive(1)).isFalse();
+            restarted.step(new Membership.Event.Tick(now));
+            restarted.step(new Membership.Event.PulseReceived(pulse));
+            assertThat(restarted.machine.alive(1)).isFalse();
         }
     }
 
     @Test
-    void who_speaks_in_an_old_life_repeats_what_was_recorded() {
-        talk(100);
-        long life = two.machine.life();
-        assertThat(one.machine.recent(1, life)).isTrue();
-        assertThat(one.machine.recent(1, life - 5)).isTrue();
-        assertThat(one.machine.recent(1, life - 30)).isFalse();
+    void old_counter_is_not_recent() {
+        runPulses(100);
+        long counter = two.machine.counter();
+        assertThat(one.machine.isRecent(1, counter)).isTrue();
+        assertThat(one.machine.isRecent(1, counter - 5)).isTrue();
+        assertThat(one.machine.isRecent(1, counter - 30)).isFalse();
         for (int i = 0; i < 40; i++) {
             now += PULSE;
-            one.step(new Membership.Event.Turn(now));
+            one.step(new Membership.Event.Tick(now));
         }
-        assertThat(one.machine.recent(1, life)).isFalse();
+        assertThat(one.machine.isRecent(1, counter)).isFalse();
     }
 
     @Test
-    void a_node_whose_clock_was_set_back_is_heard_again() {
-        talk(100);
-        var again = new Node(0, 5);
+    void node_rejoins_after_its_clock_was_set_back() {
+        runPulses(100);
+        var restarted = new Node(0, 5);
         for (int i = 0; i < 40; i++) {
             now += PULSE;
-            again.step(new Membership.Event.Turn(now));
-            again.step(new Membership.Event.Heard(two.said.getLast()));
-            assertThat(again.machine.alive(1)).as("who does not hear this process").isFalse();
+            restarted.step(new Membership.Event.Tick(now));
+            restarted.step(new Membership.Event.PulseReceived(two.sent.getLast()));
+            assertThat(restarted.machine.alive(1)).as("who does not hear this process").isFalse();
         }
-        one.machine = again.machine;
-        talk(5);
+        one.machine = restarted.machine;
+        runPulses(5);
         assertThat(one.machine.alive(1)).isTrue();
         assertThat(two.machine.alive(0)).isTrue();
     }

@@ -31,13 +31,14 @@ class PulseCodecTest {
         return Seals.with(ClusterKey.of(new byte[ClusterKey.SIZE]));
     }
 
-    private static PulseCodec.Told told(Random random, int nodes, int interfaces) {
+    private static PulseCodec.Payload payload(Random random, int nodes, int interfaces) {
         long all = nodes == Long.SIZE ? -1 : (1L << nodes) - 1;
-        var known = new GossipState(nodes);
+        var gossip = new GossipState(nodes);
         for (int node = 0; node < nodes; node++) {
-            known.set(node, random.nextLong() >>> 2, random.nextInt(1 << 30), random.nextBoolean());
+            gossip.set(
+                    node, random.nextLong() >>> 2, random.nextInt(1 << 30), random.nextBoolean());
         }
-        known.alive(random.nextLong() & all);
+        gossip.alive(random.nextLong() & all);
         var view =
                 new View(
                         random.nextInt(1 << 30),
@@ -45,36 +46,36 @@ class PulseCodecTest {
                         random.nextLong() & all,
                         random.nextLong() & all,
                         Samples.one(random, View.Stage.values()));
-        var told = new ArrayList<Neighbour>();
+        var payload = new ArrayList<Neighbour>();
         for (int i = 0; i < interfaces; i++) {
-            told.add(new Neighbour(0, "02:77:00:00:ff:0" + i, four(random), six(random)));
+            payload.add(new Neighbour(0, "02:77:00:00:ff:0" + i, ipv4(random), ipv6(random)));
         }
-        return new PulseCodec.Told(new Pulse(0, known, view), told);
+        return new PulseCodec.Payload(new Pulse(0, gossip, view), payload);
     }
 
-    private static IpAddress four(Random random) {
+    private static IpAddress ipv4(Random random) {
         return new IpAddress(32, 0, 1L + random.nextInt(1 << 30));
     }
 
-    private static IpAddress six(Random random) {
+    private static IpAddress ipv6(Random random) {
         return new IpAddress(128, random.nextLong(), 1L + random.nextInt(1 << 30));
     }
 
-    private static byte[] datagram(PulseCodec.Told told, Seals seals, long sequence) {
+    private static byte[] datagram(PulseCodec.Payload payload, Seals seals, long sequence) {
         var out = ByteBuffer.allocate(4096);
-        Identity me = identity(0, told.pulse().known().nodes());
-        PulseCodec.datagram(out, me, 1, 7, sequence, told, seals);
+        Identity me = identity(0, payload.pulse().gossip().nodes());
+        PulseCodec.datagram(out, me, 1, 7, sequence, payload, seals);
         return Arrays.copyOf(out.array(), out.position());
     }
 
-    private static PulseCodec.Told open(byte[] bytes, int nodes, Seals seals) throws Refused {
+    private static PulseCodec.Payload open(byte[] bytes, int nodes, Seals seals) throws Refused {
         Identity me = identity(1, nodes);
         var in = ByteBuffer.wrap(bytes);
         return PulseCodec.read(Envelope.open(in, me, Kind.MEMBERSHIP, seals), me);
     }
 
     @Test
-    void any_pulse_comes_back_and_the_longest_fits_in_1200_bytes() {
+    void pulses_round_trip_and_fit_in_1200_bytes() {
         Seals sender = seals();
         Seals receiver = seals();
         long[] sequence = {0};
@@ -82,26 +83,26 @@ class PulseCodecTest {
                 100,
                 random -> {
                     int nodes = 2 + random.nextInt(MOST - 1);
-                    PulseCodec.Told told = told(random, nodes, random.nextInt(9));
-                    byte[] bytes = datagram(told, sender, ++sequence[0]);
+                    PulseCodec.Payload payload = payload(random, nodes, random.nextInt(9));
+                    byte[] bytes = datagram(payload, sender, ++sequence[0]);
                     assertThat(Envelope.kind(ByteBuffer.wrap(bytes))).isEqualTo(Kind.MEMBERSHIP);
-                    PulseCodec.Told back = open(bytes, nodes, receiver);
-                    assertThat(back.interfaces()).isEqualTo(told.interfaces());
-                    assertThat(back.pulse().view()).isEqualTo(told.pulse().view());
+                    PulseCodec.Payload back = open(bytes, nodes, receiver);
+                    assertThat(back.interfaces()).isEqualTo(payload.interfaces());
+                    assertThat(back.pulse().view()).isEqualTo(payload.pulse().view());
                     assertThat(datagram(back, Seals.none(), 1))
-                            .isEqualTo(datagram(told, Seals.none(), 1));
+                            .isEqualTo(datagram(payload, Seals.none(), 1));
                 });
-        assertThat(datagram(told(new Random(1), MOST, PulseCodec.INTERFACES), seals(), 1).length)
+        assertThat(datagram(payload(new Random(1), MOST, PulseCodec.INTERFACES), seals(), 1).length)
                 .isLessThanOrEqualTo(Envelope.DATAGRAM_MAX);
     }
 
     @Test
-    void damage_is_refused_and_never_more_than_that() {
+    void corrupted_pulses_are_refused_without_other_exceptions() {
         Seeds.each(
                 3,
                 random -> {
                     for (Seals seals : new Seals[] {Seals.none(), seals()}) {
-                        byte[] good = datagram(told(random, 5, 2), seals, 1);
+                        byte[] good = datagram(payload(random, 5, 2), seals, 1);
                         Abuse.Decoder decoder = bytes -> openAny(bytes, seals);
                         Abuse.truncations(good, decoder);
                         assertThat(Abuse.flips(good, decoder)).isZero();
@@ -114,7 +115,7 @@ class PulseCodecTest {
 
     @Test
     void fields_survive_damage_behind_a_right_checksum() {
-        byte[] good = datagram(told(new Random(4), 5, 2), Seals.none(), 1);
+        byte[] good = datagram(payload(new Random(4), 5, 2), Seals.none(), 1);
         Abuse.forgeries(good, bytes -> openAny(bytes, Seals.none()));
     }
 
@@ -124,7 +125,7 @@ class PulseCodecTest {
     }
 
     @Test
-    void kept_connections_come_back_from_their_parts() {
+    void pinned_connections_round_trip() {
         Seeds.each(
                 20,
                 random -> {
@@ -133,9 +134,10 @@ class PulseCodecTest {
                     List<Bytes> parts = PinnedConnectionCodec.parts(all);
                     for (int i = 0; i < parts.size(); i++) {
                         var part = new PinnedConnectionCodec.Part(9, i, parts.size(), parts.get(i));
-                        byte[] bytes = said(part);
+                        byte[] bytes = encodeMessage(part);
                         assertThat(bytes.length).isLessThanOrEqualTo(Envelope.DATAGRAM_MAX);
-                        var read = (PinnedConnectionCodec.Part) hear(ByteBuffer.wrap(bytes));
+                        var read =
+                                (PinnedConnectionCodec.Part) decodeMessage(ByteBuffer.wrap(bytes));
                         assertThat(read).isEqualTo(part);
                         back.addAll(PinnedConnectionCodec.connections(read.content(), 0));
                     }
@@ -144,53 +146,53 @@ class PulseCodecTest {
     }
 
     @Test
-    void damaged_connections_are_refused_and_never_more_than_that() {
+    void corrupted_connections_are_refused_without_other_exceptions() {
         var random = new Random(8);
         Bytes content = PinnedConnectionCodec.parts(connections(random, 20)).getFirst();
-        byte[] good = said(new PinnedConnectionCodec.Part(9, 0, 1, content));
-        Abuse.truncations(good, PulseCodecTest::hearAll);
-        Abuse.forgeries(good, PulseCodecTest::hearAll);
+        byte[] good = encodeMessage(new PinnedConnectionCodec.Part(9, 0, 1, content));
+        Abuse.truncations(good, PulseCodecTest::decodeConnections);
+        Abuse.forgeries(good, PulseCodecTest::decodeConnections);
         for (int i = 0; i < 300; i++) {
-            Abuse.noise(random, good, PulseCodecTest::hearAll);
+            Abuse.noise(random, good, PulseCodecTest::decodeConnections);
         }
-        assertThat(hearable(new PinnedConnectionCodec.Ask(9, 3, 32)))
-                .isEqualTo(new PinnedConnectionCodec.Ask(9, 3, 32));
+        assertThat(roundTrip(new PinnedConnectionCodec.Request(9, 3, 32)))
+                .isEqualTo(new PinnedConnectionCodec.Request(9, 3, 32));
     }
 
-    private static PinnedConnectionCodec.Said hearable(PinnedConnectionCodec.Said said) {
+    private static PinnedConnectionCodec.Message roundTrip(PinnedConnectionCodec.Message message) {
         try {
-            return hear(ByteBuffer.wrap(said(said)));
+            return decodeMessage(ByteBuffer.wrap(encodeMessage(message)));
         } catch (Refused refused) {
             throw new AssertionError(refused);
         }
     }
 
-    private static void hearAll(ByteBuffer bytes) throws Refused {
-        if (hear(bytes) instanceof PinnedConnectionCodec.Part part) {
+    private static void decodeConnections(ByteBuffer bytes) throws Refused {
+        if (decodeMessage(bytes) instanceof PinnedConnectionCodec.Part part) {
             PinnedConnectionCodec.connections(part.content(), 0);
         }
     }
 
-    private static PinnedConnectionCodec.Said hear(ByteBuffer bytes) throws Refused {
+    private static PinnedConnectionCodec.Message decodeMessage(ByteBuffer bytes) throws Refused {
         return PinnedConnectionCodec.read(
                 Envelope.open(bytes, identity(1, 5), Kind.CONNECTIONS, Seals.none()).body());
     }
 
-    private static byte[] said(PinnedConnectionCodec.Said said) {
+    private static byte[] encodeMessage(PinnedConnectionCodec.Message message) {
         var out = ByteBuffer.allocate(4096);
-        PinnedConnectionCodec.datagram(out, identity(0, 5), 1, 7, 1, said, Seals.none());
+        PinnedConnectionCodec.datagram(out, identity(0, 5), 1, 7, 1, message, Seals.none());
         return Arrays.copyOf(out.array(), out.position());
     }
 
     private static List<PinnedConnection> connections(Random random, int count) {
         var all = new ArrayList<PinnedConnection>();
         for (int i = 0; i < count; i++) {
-            boolean six = random.nextBoolean();
+            boolean ipv6 = random.nextBoolean();
             all.add(
                     new PinnedConnection(
-                            six ? six(random) : four(random),
+                            ipv6 ? ipv6(random) : ipv4(random),
                             random.nextInt(1 << 16),
-                            six ? six(random) : four(random),
+                            ipv6 ? ipv6(random) : ipv4(random),
                             random.nextInt(1 << 16),
                             0));
         }
@@ -199,10 +201,10 @@ class PulseCodecTest {
 
     @Test
     void the_bytes_are_those_of_the_golden_file() {
-        Golden.check("pulse-clear", datagram(told(new Random(5), 3, 1), Seals.none(), 1));
+        Golden.check("pulse-clear", datagram(payload(new Random(5), 3, 1), Seals.none(), 1));
         Golden.check(
                 "connections-clear",
-                said(
+                encodeMessage(
                         new PinnedConnectionCodec.Part(
                                 9,
                                 0,

@@ -91,7 +91,7 @@ class TableCodecTest {
     }
 
     @Test
-    void any_table_comes_back_from_its_parts() {
+    void tables_round_trip() {
         Seeds.each(
                 30,
                 random -> {
@@ -119,7 +119,7 @@ class TableCodecTest {
     }
 
     /** The same table with settings of modules, and with the ids of all that are installed. */
-    private static MemberTable telling(MemberTable plain, String value) {
+    private static MemberTable withSettings(MemberTable plain, String value) {
         var modules =
                 plain.modules().stream()
                         .map(
@@ -145,17 +145,17 @@ class TableCodecTest {
     }
 
     @Test
-    void settings_and_installed_modules_come_back() throws Refused {
-        MemberTable table = telling(table(new Random(6), 20), "caf\u00e9");
+    void settings_and_installed_modules_round_trip() throws Refused {
+        MemberTable table = withSettings(table(new Random(6), 20), "caf\u00e9");
         assertThat(TableCodec.join("node1", TableCodec.split(table))).isEqualTo(table);
         Golden.check(
                 "table-settings-clear",
-                datagram(part(telling(table(new Random(5), 2), "x"), 0), Seals.none()));
+                datagram(part(withSettings(table(new Random(5), 2), "x"), 0), Seals.none()));
     }
 
     @Test
     void the_longest_table_leaves_out_settings_rather_than_modules() throws Refused {
-        MemberTable table = telling(table(new Random(3), TableCodec.MODULES), "x".repeat(190));
+        MemberTable table = withSettings(table(new Random(3), TableCodec.MODULES), "x".repeat(190));
         MemberTable back = TableCodec.join("node1", TableCodec.split(table));
         assertThat(back.modules()).hasSize(TableCodec.MODULES);
         assertThat(back.modules().getFirst()).isEqualTo(table.modules().getFirst());
@@ -166,7 +166,7 @@ class TableCodecTest {
     }
 
     @Test
-    void damage_is_refused_and_never_more_than_that() {
+    void corrupted_tables_are_refused_without_other_exceptions() {
         var random = new Random(4800);
         for (Seals seals : new Seals[] {Seals.none(), seals()}) {
             byte[] good = datagram(part(table(random, 3), 0), seals);
@@ -187,20 +187,20 @@ class TableCodecTest {
     }
 
     @Test
-    void what_would_harm_who_reads_it_is_refused() {
+    void unsafe_content_is_refused() {
         var random = new Random(5);
         MemberTable good = table(random, 1);
         MemberTable.Module module = good.modules().getFirst();
         for (String name : List.of("\u001b[2J", "a b", "")) {
             var evil = new MemberTable.Module(name, Mode.FARM, 1, 0, module.signature());
-            refused(new MemberTable(good.confinfo(), List.of(evil)), "module name is");
+            assertRefused(new MemberTable(good.confinfo(), List.of(evil)), "module name is");
         }
-        refused(telling(good, "\u001b[2J"), "control characters");
+        assertRefused(withSettings(good, "\u001b[2J"), "control characters");
         var late = new MemberTable.Confinfo("node1", module.signature(), Long.MAX_VALUE, false);
-        refused(new MemberTable(late, List.of()), "date is");
+        assertRefused(new MemberTable(late, List.of()), "date is");
     }
 
-    private static void refused(MemberTable table, String sentence) {
+    private static void assertRefused(MemberTable table, String sentence) {
         assertThatThrownBy(() -> TableCodec.join("node1", TableCodec.split(table)))
                 .isInstanceOf(Refused.class)
                 .hasMessageContaining(sentence);
@@ -214,7 +214,7 @@ class TableCodecTest {
     }
 
     /**
-     * Version 1 did not tell the other node of a mirror, and before 4 there were no numbers of
+     * Version 1 did not include the other node of a mirror, and before 4 there were no numbers of
      * configurations.
      */
     @Test
@@ -226,14 +226,14 @@ class TableCodecTest {
     }
 
     @Test
-    void announcements_of_maintenance_come_back() throws Refused {
+    void maintenance_announcements_round_trip() throws Refused {
         MemberTable table =
                 table(new Random(5), 2).maintenance(Map.of("db", "drained 7;on;1;2;caf\u00e9;"));
         assertThat(TableCodec.join("node1", TableCodec.split(table))).isEqualTo(table);
     }
 
     @Test
-    void problems_come_back_and_too_many_are_summarized_worst_first() throws Refused {
+    void problems_round_trip_and_excess_ones_are_summarized_worst_first() throws Refused {
         var problems = new ArrayList<Problem>();
         for (int i = 0; i < 500; i++) {
             var step = Fix.run("echo " + "\u00e9".repeat(300));

@@ -8,17 +8,15 @@ import java.util.TreeMap;
 /**
  * safeadmin's view of the cluster, which it sends with each liveness check of the module.
  *
- * @param others {@code up} when another node lives, else {@code down}; empty when safeadmin does
- *     not say it
- * @param applied id of the cluster that is applied on this node; 0 = none, or not said
- * @param members names of the living nodes that have applied it, this one among them, and on which
- *     the module does not run or can be in that cluster
- * @param behind names of the living nodes on which the module runs and cannot be in that cluster
- *     yet
- * @param differences for each node on which the module cannot understand the one here, the reason
- * @param warnings what else differs between the module's nodes and should not
+ * @param others {@code up} if another node is alive, otherwise {@code down}; empty if not reported
+ * @param applied the id of the cluster that is applied on this node; 0 if none or not reported
+ * @param members the live nodes, including this one, that have applied it and on which the module
+ *     is stopped or can use it
+ * @param behind the live nodes on which the module is running and cannot use that cluster yet
+ * @param differences the reason for each node whose module is incompatible with the local one
+ * @param warnings other settings that should not differ between the module's nodes
  */
-record ClusterSeen(
+record ClusterView(
         String others,
         long applied,
         List<String> members,
@@ -31,7 +29,7 @@ record ClusterSeen(
     private static final int NAMES = 3;
 
     /** Reads words such as {@code pulse up 12ab node1 !node2}. */
-    static ClusterSeen of(List<String> words) {
+    static ClusterView of(List<String> words) {
         var members = new ArrayList<String>();
         var behind = new ArrayList<String>();
         var differences = new TreeMap<String, String>();
@@ -50,6 +48,6 @@ record ClusterSeen(
         }
         String others = words.size() > 1 ? words.get(1) : "";
         long applied = words.size() > 2 ? Long.parseUnsignedLong(words.get(2), 16) : 0;
-        return new ClusterSeen(others, applied, members, behind, differences, warnings);
+        return new ClusterView(others, applied, members, behind, differences, warnings);
     }
 }
