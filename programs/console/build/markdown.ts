@@ -3,7 +3,7 @@ import { Marked, Renderer, type Tokens } from 'marked';
 import type { Plugin } from 'vite';
 
 /** Keep this in step with the patterns in src/manual/pages.ts, which must be literals. */
-const OTHER_PAGES = ['farm'];
+const OTHER_PAGES = ['farms'];
 
 const DOCS = resolve(import.meta.dirname, '../../../docs');
 
@@ -20,7 +20,7 @@ export function pageName(file: string): string | undefined {
   const name = basename(file, '.md');
   const isIncluded =
     dirname(file) === join(DOCS, 'manual') ||
-    (dirname(file) === DOCS && OTHER_PAGES.includes(name));
+    (dirname(file) === join(DOCS, 'design') && OTHER_PAGES.includes(name));
   return isIncluded && file.endsWith('.md') ? name : undefined;
 }
 

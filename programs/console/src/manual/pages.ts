@@ -7,7 +7,7 @@ export interface ManualText {
 }
 
 const files = import.meta.glob<ManualText>(
-  ['../../../../docs/manual/*.md', '../../../../docs/farm.md'],
+  ['../../../../docs/manual/*.md', '../../../../docs/design/farms.md'],
   {
     import: 'default',
   },
