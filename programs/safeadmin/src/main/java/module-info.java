@@ -22,8 +22,10 @@ module safekit.node.admin {
             tools.jackson.jr.ob;
     opens safekit.node.admin.notification to
             tools.jackson.jr.ob;
-    opens safekit.node.admin.sandbox to
+    opens safekit.node.admin.drill.sandbox to
             tools.jackson.jr.ob;
     opens safekit.node.admin.web.account to
+            tools.jackson.jr.ob;
+    opens safekit.node.admin.platform.store to
             tools.jackson.jr.ob;
 }

@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
 import safekit.api.CommandFailed;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.local.BadLocalMessage;
-import safekit.node.admin.install.ArchiveTarget;
+import safekit.node.admin.config.archive.ArchiveTarget;
 import safekit.replication.stream.StreamTarget;
 
 /**

@@ -2,76 +2,77 @@ package safekit.node.admin;
 
 import safekit.api.catalog.ArbiterOperations;
 import safekit.api.catalog.CompareOperations;
+import safekit.node.admin.arbiter.ArbiterChange;
 import safekit.node.admin.arbiter.Buckets;
 import safekit.node.admin.arbiter.LockStore;
-import safekit.node.admin.change.ChangeHandlers;
-import safekit.node.admin.configure.Configurator;
-import safekit.node.admin.configure.InstallLock;
-import safekit.node.admin.configure.Installer;
-import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.cluster.ClusterDraftHandlers;
+import safekit.node.admin.cluster.ClusterHandlers;
+import safekit.node.admin.cluster.LocalClusterChange;
+import safekit.node.admin.cluster.Topology;
+import safekit.node.admin.cluster.TopologyHandlers;
+import safekit.node.admin.config.ConfigHandlers;
+import safekit.node.admin.config.DeliveryHandlers;
+import safekit.node.admin.config.FencingHandlers;
+import safekit.node.admin.config.FileHandlers;
+import safekit.node.admin.config.InstallHandlers;
+import safekit.node.admin.config.ModuleDraftHandlers;
+import safekit.node.admin.config.change.ChangeHandlers;
+import safekit.node.admin.config.delivery.DeliveryReceiver;
+import safekit.node.admin.config.local.Configurator;
+import safekit.node.admin.config.local.InstallLock;
+import safekit.node.admin.config.local.Installer;
+import safekit.node.admin.control.AllNodesHandlers;
+import safekit.node.admin.control.CleanHandlers;
+import safekit.node.admin.control.ExpectedState;
+import safekit.node.admin.control.FarmHandlers;
+import safekit.node.admin.control.LoopHandlers;
+import safekit.node.admin.control.PrimAcceptance;
+import safekit.node.admin.control.StartHandlers;
+import safekit.node.admin.control.StopHandlers;
+import safekit.node.admin.control.SwitchHandlers;
+import safekit.node.admin.control.WaitHandlers;
 import safekit.node.admin.coverage.StandbyFiles;
-import safekit.node.admin.delivery.ArbiterChange;
-import safekit.node.admin.delivery.DeliveryReceiver;
-import safekit.node.admin.event.EventBus;
-import safekit.node.admin.event.EventHandlers;
-import safekit.node.admin.event.HistoryHandlers;
-import safekit.node.admin.event.TimelineHandlers;
-import safekit.node.admin.handler.cluster.ClusterHandlers;
-import safekit.node.admin.handler.cluster.InitHandlers;
-import safekit.node.admin.handler.cluster.TopologyHandlers;
-import safekit.node.admin.handler.config.ConfigHandlers;
-import safekit.node.admin.handler.config.DeliveryHandlers;
-import safekit.node.admin.handler.config.FileHandlers;
-import safekit.node.admin.handler.config.InstallHandlers;
-import safekit.node.admin.handler.control.AllNodesHandlers;
-import safekit.node.admin.handler.control.CleanHandlers;
-import safekit.node.admin.handler.control.DrainHandlers;
-import safekit.node.admin.handler.control.ExpectedState;
-import safekit.node.admin.handler.control.LoopHandlers;
-import safekit.node.admin.handler.control.MaintenanceHandlers;
-import safekit.node.admin.handler.control.PrimAcceptance;
-import safekit.node.admin.handler.control.RepairHandlers;
-import safekit.node.admin.handler.control.StartHandlers;
-import safekit.node.admin.handler.control.StopHandlers;
-import safekit.node.admin.handler.control.SwitchHandlers;
-import safekit.node.admin.handler.control.WaitHandlers;
-import safekit.node.admin.handler.data.FarmHandlers;
-import safekit.node.admin.handler.data.ImageHandlers;
-import safekit.node.admin.handler.data.ModuleDataHandlers;
-import safekit.node.admin.handler.data.QuarantineHandlers;
-import safekit.node.admin.handler.draft.ClusterDraftHandlers;
-import safekit.node.admin.handler.draft.FencingHandlers;
-import safekit.node.admin.handler.draft.ModuleDraftHandlers;
-import safekit.node.admin.handler.monitoring.AcknowledgeHandlers;
-import safekit.node.admin.handler.monitoring.LayoutHandlers;
-import safekit.node.admin.handler.monitoring.LogHandlers;
-import safekit.node.admin.handler.monitoring.ProcessHandlers;
-import safekit.node.admin.handler.monitoring.ServiceHandlers;
-import safekit.node.admin.handler.monitoring.SharedStates;
-import safekit.node.admin.handler.monitoring.StateHandlers;
-import safekit.node.admin.handler.monitoring.StatusHandlers;
-import safekit.node.admin.handler.monitoring.UpgradeHandlers;
-import safekit.node.admin.handler.monitoring.WhatIfHandlers;
-import safekit.node.admin.handler.replication.ComparisonHandlers;
-import safekit.node.admin.handler.replication.ResyncHandlers;
+import safekit.node.admin.data.ComparisonHandlers;
+import safekit.node.admin.data.ImageHandlers;
+import safekit.node.admin.data.ModuleDataHandlers;
+import safekit.node.admin.data.QuarantineHandlers;
+import safekit.node.admin.data.ResyncHandlers;
 import safekit.node.admin.health.ApplicationPackages;
 import safekit.node.admin.init.FirstModule;
-import safekit.node.admin.install.Modules;
-import safekit.node.admin.link.LinkListener;
+import safekit.node.admin.init.InitHandlers;
 import safekit.node.admin.maintenance.CommandRuns;
+import safekit.node.admin.maintenance.DrainHandlers;
+import safekit.node.admin.maintenance.MaintenanceHandlers;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
-import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.maintenance.RepairHandlers;
+import safekit.node.admin.monitoring.AcknowledgeHandlers;
+import safekit.node.admin.monitoring.HistoryHandlers;
+import safekit.node.admin.monitoring.LogHandlers;
+import safekit.node.admin.monitoring.ProcessHandlers;
+import safekit.node.admin.monitoring.ServiceHandlers;
+import safekit.node.admin.monitoring.SharedStates;
+import safekit.node.admin.monitoring.StateHandlers;
+import safekit.node.admin.monitoring.StatusHandlers;
+import safekit.node.admin.monitoring.TimelineHandlers;
+import safekit.node.admin.monitoring.UpgradeHandlers;
+import safekit.node.admin.monitoring.WhatIfHandlers;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.event.EventBus;
+import safekit.node.admin.platform.event.EventHandlers;
+import safekit.node.admin.platform.link.LinkListener;
+import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.release.ReleaseAgent;
 import safekit.node.admin.support.SupportHandlers;
-import safekit.node.admin.topology.LocalClusterChange;
-import safekit.node.admin.topology.Topology;
+import safekit.node.admin.web.LayoutHandlers;
+import safekit.node.admin.web.WebParts;
 
 /**
  * Creates and registers the handlers that have nothing to start or to close. An operation's guards
  * and preconditions run in registration order, so that order decides which refusal a user sees.
  */
-record HandlerSetup(DaemonContext context, Handlers handlers) {
-    void monitoring(StatusHandlers status, EventBus events, WebParts web) {
+public record HandlerSetup(DaemonContext context, Handlers handlers) {
+    public void monitoring(StatusHandlers status, EventBus events, WebParts web) {
         Modules modules = context.modules();
         context.board().addSource("the command log", context.records()::problems);
         status.register(handlers);
@@ -89,7 +90,7 @@ record HandlerSetup(DaemonContext context, Handlers handlers) {
         new TimelineHandlers(context).register(handlers);
     }
 
-    void control(MaintenanceKeeper maintenance) {
+    public void control(MaintenanceKeeper maintenance) {
         handlers.addPrecondition(new ExpectedState(context));
         handlers.addPrecondition(new PrimAcceptance(context));
         new AllNodesHandlers(context).register(handlers);
@@ -110,7 +111,7 @@ record HandlerSetup(DaemonContext context, Handlers handlers) {
         new DrainHandlers(context, maintenance).register(handlers);
     }
 
-    void data() {
+    public void data() {
         new ResyncHandlers(context).register(handlers);
         new ComparisonHandlers(context).register(handlers);
         new FarmHandlers(context).register(handlers);
@@ -121,7 +122,8 @@ record HandlerSetup(DaemonContext context, Handlers handlers) {
         new LockStore(context.home().arbiter()).register(handlers, context.board());
     }
 
-    void configuration(InstallLock lock, Configurator configurator, DeliveryReceiver receiver) {
+    public void configuration(
+            InstallLock lock, Configurator configurator, DeliveryReceiver receiver) {
         var installer = new Installer(context, lock, configurator);
         new InstallHandlers(context, installer, receiver).register(handlers);
         new ConfigHandlers(context.home(), configurator, installer, receiver).register(handlers);
@@ -134,7 +136,7 @@ record HandlerSetup(DaemonContext context, Handlers handlers) {
         handlers.add(ArbiterOperations.PROTECTION, call -> configurator.protection(call.module()));
     }
 
-    void cluster(Topology topology, LinkListener listener, Buckets buckets) {
+    public void cluster(Topology topology, LinkListener listener, Buckets buckets) {
         new ClusterHandlers(context, new LocalClusterChange(context)).register(handlers);
         new ClusterDraftHandlers(context).register(handlers);
         new TopologyHandlers(topology, context.cluster(), listener).register(handlers);

@@ -1,6 +1,7 @@
 /**
  * The daemon safeadmin, which runs once on each node. {@link safekit.node.admin.Main} starts it,
- * and {@link safekit.node.admin.Daemon} and {@code HandlerSetup} connect the packages below:
+ * and {@link safekit.node.admin.platform.Daemon} and {@code HandlerSetup} connect the packages
+ * below:
  *
  * <ul>
  *   <li>{@code operation}, {@code job} and {@code handler} carry out the operations of the catalog,

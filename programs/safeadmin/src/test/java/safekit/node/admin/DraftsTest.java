@@ -28,7 +28,7 @@ import safekit.api.config.Vocabularies;
 import safekit.core.config.Severity;
 import safekit.core.config.module.ClusterEffect;
 import safekit.core.ha.generation.GenerationRecord;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.admin.web.gateway.WebClient;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.GenerationFile;

@@ -9,7 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.process.ProcessIdentity;
-import safekit.node.admin.supervision.SupervisedProcess;
+import safekit.node.admin.platform.supervision.SupervisedProcess;
 import safekit.node.disk.ProcessLock;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;

@@ -16,7 +16,7 @@ import safekit.api.event.ResourceHistory;
 import safekit.api.event.Timeline;
 import safekit.api.monitoring.LogMessage;
 import safekit.core.diagnostics.message.Message;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.Dates;
 import safekit.node.store.ModuleLog;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.api.catalog.ModuleFileOperations;
 import safekit.node.admin.TestNode.Result;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Json;
 
 /** Editing, packaging and uploading the files of a module. */
 class ModuleFilesTest {

@@ -3,7 +3,7 @@ package safekit.node.admin;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import safekit.core.diagnostics.message.CommandLogLine;
-import safekit.node.admin.proxy.Records;
+import safekit.node.admin.platform.proxy.Records;
 import safekit.node.store.CommandLog;
 import safekit.node.store.LogEntry;
 import safekit.node.store.ModuleLog;

@@ -16,9 +16,10 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.file.FileTree;
-import safekit.node.admin.proxy.Cleaner;
-import safekit.node.admin.proxy.HeartbeatProxies;
-import safekit.node.admin.supervision.Launcher;
+import safekit.node.admin.platform.Daemon;
+import safekit.node.admin.platform.proxy.Cleaner;
+import safekit.node.admin.platform.proxy.HeartbeatProxies;
+import safekit.node.admin.platform.supervision.Launcher;
 import safekit.node.home.Home;
 import safekit.node.local.LocalConnection;
 import safekit.node.local.LocalServer;
@@ -27,7 +28,7 @@ import safekit.node.local.LocalServer;
  * Runs safeadmin on a temporary SAFE tree with the real templates, and sends commands to its
  * socket.
  */
-final class TestNode implements AutoCloseable {
+public final class TestNode implements AutoCloseable {
     static final String CLUSTER =
             """
             <cluster><lans port="%d"><lan name="default">
@@ -37,7 +38,7 @@ final class TestNode implements AutoCloseable {
 
     static final Path ROOT = Path.of(System.getProperty("repository.root", ".."));
 
-    final Home home;
+    public final Home home;
     final List<String> events = new CopyOnWriteArrayList<>();
     final List<String> deaths = new CopyOnWriteArrayList<>();
     final NotedRecords records = new NotedRecords();
@@ -54,7 +55,7 @@ final class TestNode implements AutoCloseable {
     /** How many daemons this test has left as dead. */
     private final AtomicInteger dead = new AtomicInteger();
 
-    TestNode(Path directory) throws IOException {
+    public TestNode(Path directory) throws IOException {
         home = new Home(directory.resolve("safe"), directory.resolve("var"));
         Files.createDirectories(home.var());
         for (String template : List.of("mirror", "notes")) {
@@ -68,7 +69,7 @@ final class TestNode implements AutoCloseable {
 
     record Result(int code, String out, String err) {}
 
-    Result run(String... arguments) throws IOException {
+    public Result run(String... arguments) throws IOException {
         return runAs(Map.of(), arguments);
     }
 
@@ -87,7 +88,7 @@ final class TestNode implements AutoCloseable {
     /**
      * Installs and configures the mirror template with a directory and an address of this machine.
      */
-    void configureMirror(String timeout) throws IOException {
+    public void configureMirror(String timeout) throws IOException {
         Files.writeString(home.var().resolve("c.xml"), CLUSTER.formatted(freePort()));
         ok(run("cluster config", "file=c.xml"));
         ok(run("module install", "module=mirror"));
@@ -103,7 +104,7 @@ final class TestNode implements AutoCloseable {
         ok(run("config", "module=mirror"));
     }
 
-    static void ok(Result result) {
+    public static void ok(Result result) {
         if (result.code() != 0) {
             throw new AssertionError(result);
         }

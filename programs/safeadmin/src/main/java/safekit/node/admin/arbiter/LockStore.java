@@ -28,9 +28,9 @@ import safekit.core.ha.protection.LockRequest;
 import safekit.core.ha.protection.StoredLock;
 import safekit.linux.concurrent.Interrupts;
 import safekit.linux.file.DurableFile;
-import safekit.node.admin.install.Modules;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.disk.InPlaceFile;
 import safekit.node.problem.ProblemBoard;
 

@@ -7,8 +7,8 @@ import safekit.api.CommandFailed;
 import safekit.api.Done;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ArbiterOperations;
-import safekit.node.admin.link.NodeSession;
-import safekit.node.admin.operation.Call;
+import safekit.node.admin.platform.link.NodeSession;
+import safekit.node.admin.platform.operation.Call;
 import safekit.node.bucket.Bucket;
 import safekit.node.bucket.LockLocation;
 

@@ -9,8 +9,8 @@ import safekit.core.diagnostics.notification.SharedTargets;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
 import safekit.core.replication.backup.RepositoryState;
-import safekit.node.admin.operation.Json;
-import safekit.node.admin.web.account.SharedEntries;
+import safekit.node.admin.platform.operation.Json;
+import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.bucket.BucketAccess;
 
 /** The settings and the progress of scheduled backups, among the entries that all nodes share. */

@@ -12,7 +12,7 @@ import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.MaintenanceOperations;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.linux.concurrent.Poll;
-import safekit.node.admin.operation.Call;
+import safekit.node.admin.platform.operation.Call;
 import safekit.node.order.BackupWords;
 
 /**

@@ -13,8 +13,8 @@ import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
-import safekit.node.admin.context.DaemonContext;
-import safekit.node.admin.operation.Call;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.operation.Call;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.PairFile;
 

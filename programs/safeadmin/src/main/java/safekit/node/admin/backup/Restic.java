@@ -23,7 +23,7 @@ import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.DataSize;
 import safekit.linux.file.FileTree;
 import safekit.linux.process.Program;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.bucket.BucketAccess;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;

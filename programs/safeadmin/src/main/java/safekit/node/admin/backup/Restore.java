@@ -32,9 +32,9 @@ import safekit.linux.file.FileTree;
 import safekit.linux.process.OpenPaths;
 import safekit.linux.process.ProcessEntry;
 import safekit.linux.process.Program;
-import safekit.node.admin.handler.replication.ResyncHandlers;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.data.ResyncHandlers;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Handlers;
 
 /**
  * Restores a backup into a directory, into its module, or into a scratch directory for a drill.

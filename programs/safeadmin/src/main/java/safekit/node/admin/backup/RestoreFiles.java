@@ -12,7 +12,7 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.replication.backup.DataSize;
 import safekit.linux.file.FileTree;
 import safekit.linux.mount.WriteProtection;
-import safekit.node.admin.operation.Call;
+import safekit.node.admin.platform.operation.Call;
 
 /** Works on the files of the call's module, with the script {@code backup-restore}. */
 record RestoreFiles(Mirrors mirrors, Call call) {

@@ -23,7 +23,7 @@ import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.core.replication.coverage.StandbyDifferences;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.PeriodicTask;
-import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.platform.DaemonContext;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.Systemctl;
 import safekit.node.home.ModuleHome;

@@ -21,7 +21,7 @@ import safekit.linux.file.BinaryFiles;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.linux.process.ControlGroup;
-import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.platform.DaemonContext;
 import safekit.node.cluster.Cluster;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.Systemctl;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import safekit.core.replication.coverage.ScheduledJobs;
-import safekit.node.admin.install.OptionalFiles;
+import safekit.node.admin.platform.module.OptionalFiles;
 
 /** The crontabs of this node. */
 public final class Crontabs {

@@ -10,7 +10,7 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.replication.coverage.Coverage;
 import safekit.core.replication.coverage.WrittenFile;
 import safekit.linux.file.DurableFile;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Json;
 
 /**
  * The unreplicated files that one module's application has written on this node. They are stored,

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import safekit.linux.process.Program;
-import safekit.node.admin.install.OptionalFiles;
+import safekit.node.admin.platform.module.OptionalFiles;
 
 /** Looks files up in the database of dpkg or rpm, which can be larger than our heap. */
 final class PackagedFiles {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import safekit.core.config.init.ObservedService;
 import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.process.ControlGroup;
-import safekit.node.admin.install.OptionalFiles;
+import safekit.node.admin.platform.module.OptionalFiles;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;

@@ -26,12 +26,12 @@ import safekit.core.ha.drill.DrillRecord.Phase;
 import safekit.core.ha.drill.DrillRefusals;
 import safekit.core.ha.drill.DrillStep;
 import safekit.core.ha.drill.DrillView;
-import safekit.node.admin.context.DaemonContext;
-import safekit.node.admin.install.Modules;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Json;
-import safekit.node.admin.supervision.SupervisedProcess;
-import safekit.node.admin.supervision.Supervisor;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Json;
+import safekit.node.admin.platform.supervision.SupervisedProcess;
+import safekit.node.admin.platform.supervision.Supervisor;
 import safekit.node.store.Dates;
 import safekit.node.store.LogEntry;
 

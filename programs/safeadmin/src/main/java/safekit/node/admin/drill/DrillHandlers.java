@@ -18,9 +18,9 @@ import safekit.core.diagnostics.problem.Language;
 import safekit.core.ha.drill.DrillPlan;
 import safekit.core.ha.drill.DrillRecord;
 import safekit.core.ha.drill.DrillRefusals;
-import safekit.node.admin.context.DaemonContext;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Handlers;
 
 /** {@code safekit drill} and {@code safekit drill report} (docs/manual/drill.md). */
 public final class DrillHandlers {

@@ -14,7 +14,7 @@ import safekit.core.ha.drill.DrillRecord;
 import safekit.core.ha.drill.DrillRecord.Phase;
 import safekit.core.ha.drill.DrillRecovery.Move;
 import safekit.core.ha.drill.DrillView;
-import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.platform.DaemonContext;
 import safekit.node.cluster.Cluster;
 import safekit.node.problem.ProblemBoard;
 

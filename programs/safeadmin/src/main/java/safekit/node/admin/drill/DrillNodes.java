@@ -19,7 +19,7 @@ import safekit.core.ha.drill.DrillView;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.local.Refusal;
 import safekit.node.admin.drill.DrillAgent.Task;
-import safekit.node.admin.link.NodeClient;
+import safekit.node.admin.platform.link.NodeClient;
 
 /** Sends the requests of one drill to its nodes. Thread-safe. */
 record DrillNodes(NodeClient client, String module, long id) {

@@ -27,8 +27,8 @@ import safekit.core.ha.drill.Drill;
 import safekit.core.ha.drill.DrillPlan;
 import safekit.core.ha.drill.DrillRefusals;
 import safekit.core.ha.drill.DrillView;
-import safekit.node.admin.context.DaemonContext;
-import safekit.node.admin.operation.Call;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.operation.Call;
 
 /** Examines a pair, and plans its drill or refuses it. It changes nothing. */
 record DrillPlanner(DaemonContext context, Call call, DrillNodes nodes, Language language) {

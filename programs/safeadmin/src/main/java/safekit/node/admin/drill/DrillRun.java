@@ -28,8 +28,8 @@ import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.drill.DrillAgent.Task;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Json;
 
 /** The job of one drill. Both nodes store each step before it begins. */
 final class DrillRun {

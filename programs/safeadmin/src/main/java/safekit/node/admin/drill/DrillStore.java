@@ -18,8 +18,8 @@ import safekit.core.diagnostics.health.SetupChecks;
 import safekit.core.ha.drill.Drill;
 import safekit.core.ha.drill.DrillRecord;
 import safekit.linux.file.DurableFile;
-import safekit.node.admin.install.ConfigSignature;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.module.ConfigSignature;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 

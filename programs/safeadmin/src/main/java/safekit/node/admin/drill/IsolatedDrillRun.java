@@ -17,11 +17,11 @@ import safekit.core.ha.drill.PrimarySample;
 import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.linux.concurrent.Poll;
-import safekit.node.admin.context.DaemonContext;
-import safekit.node.admin.link.NodeClient;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.sandbox.Sandbox;
-import safekit.node.admin.sandbox.SandboxFiles.Progress;
+import safekit.node.admin.drill.sandbox.Sandbox;
+import safekit.node.admin.drill.sandbox.SandboxFiles.Progress;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.link.NodeClient;
+import safekit.node.admin.platform.operation.Call;
 import safekit.node.order.BackupWords;
 
 /**

@@ -19,9 +19,9 @@ import safekit.core.ha.drill.IsolatedDrillRecord;
 import safekit.core.ha.drill.SandboxFindings;
 import safekit.core.protocol.local.Refusal;
 import safekit.linux.file.DurableFile;
-import safekit.node.admin.context.DaemonContext;
-import safekit.node.admin.link.NodeClient;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.link.NodeClient;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.home.ModuleHome;
 
 /**

@@ -30,9 +30,9 @@ import safekit.core.diagnostics.problem.Suspension;
 import safekit.core.ha.drill.IsolatedDrillRecord;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
-import safekit.node.admin.context.DaemonContext;
-import safekit.node.admin.link.NodeClient;
-import safekit.node.admin.link.NodeSession;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.link.NodeClient;
+import safekit.node.admin.platform.link.NodeSession;
 import safekit.node.cluster.Cluster;
 import safekit.node.problem.ProblemBoard;
 

@@ -25,8 +25,8 @@ import safekit.linux.mount.Bypasses;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.linux.mount.StaleMounts;
-import safekit.node.admin.context.DaemonContext;
-import safekit.node.admin.link.NodeClient;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.cluster.Cluster;
 import safekit.node.problem.ProblemBoard;
 

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import safekit.core.diagnostics.health.Fact;
-import safekit.node.admin.install.EditableFiles;
-import safekit.node.admin.install.OptionalFiles;
+import safekit.node.admin.platform.module.EditableFiles;
+import safekit.node.admin.platform.module.OptionalFiles;
 
 /** Computes the digests of a service's configuration files outside the replicated directories. */
 final class ConfigFiles {

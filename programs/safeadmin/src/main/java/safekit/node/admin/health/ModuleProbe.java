@@ -8,9 +8,9 @@ import java.util.Set;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.status.Condition;
-import safekit.node.admin.supervision.ModuleCalls;
-import safekit.node.admin.supervision.ModuleSettings;
-import safekit.node.admin.table.ModuleConditions;
+import safekit.node.admin.platform.supervision.ModuleCalls;
+import safekit.node.admin.platform.supervision.ModuleSettings;
+import safekit.node.admin.platform.table.ModuleConditions;
 import safekit.node.home.ModuleHome;
 
 /** Reads the state of this node's modules for the health check. Thread-safe. */

@@ -17,6 +17,7 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.LanReference;
 import safekit.core.config.module.network.ModulePorts;
 import safekit.core.diagnostics.health.Fact;
+import safekit.node.admin.platform.operation.TimedTasks;
 import safekit.node.cluster.Cluster;
 import safekit.node.socket.HostNames;
 

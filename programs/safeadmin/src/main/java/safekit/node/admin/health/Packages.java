@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import safekit.core.diagnostics.health.Fact;
-import safekit.node.admin.install.OptionalFiles;
+import safekit.node.admin.platform.module.OptionalFiles;
 
 /**
  * Finds the packages of a service with dpkg or rpm. The queries are slow, so their results are kept

@@ -14,7 +14,7 @@ import safekit.linux.fuse.FuseMount;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.linux.mount.WriteProtection;
-import safekit.node.admin.install.OptionalFiles;
+import safekit.node.admin.platform.module.OptionalFiles;
 
 /** Collects the facts about the file system of a replicated directory. */
 final class VolumeFacts {

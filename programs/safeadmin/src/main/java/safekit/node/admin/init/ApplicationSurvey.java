@@ -27,10 +27,10 @@ import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.core.replication.coverage.StandbyDifferences;
 import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.file.BinaryFiles;
-import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.coverage.Crontabs;
 import safekit.node.admin.coverage.FileSurvey;
 import safekit.node.admin.coverage.StandbyFiles;
+import safekit.node.admin.platform.DaemonContext;
 
 /**
  * Finds what belongs to some services besides their open files, and what the other node lacks of

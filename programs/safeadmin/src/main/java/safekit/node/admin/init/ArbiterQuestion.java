@@ -8,8 +8,8 @@ import safekit.api.catalog.BucketOptions;
 import safekit.api.init.Question;
 import safekit.core.base.BucketUrl;
 import safekit.core.config.init.TypedAnswers;
-import safekit.node.admin.arbiter.BucketArguments;
-import safekit.node.admin.configure.ProtectionCheck;
+import safekit.node.admin.config.local.ProtectionCheck;
+import safekit.node.admin.platform.operation.BucketArguments;
 import safekit.node.cluster.Cluster;
 
 /** The optional question for the arbiter of a mirror, in a cluster of more than two nodes. */

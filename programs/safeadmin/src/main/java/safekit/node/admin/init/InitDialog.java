@@ -8,7 +8,7 @@ import safekit.api.catalog.InitOperations;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.Question;
 import safekit.core.config.init.TypedAnswers;
-import safekit.node.admin.operation.Call;
+import safekit.node.admin.platform.operation.Call;
 
 /**
  * One step of the command line's dialog. It checks the last answer and chooses the next question.

@@ -18,10 +18,10 @@ import safekit.core.diagnostics.message.CommandText;
 import safekit.linux.mount.Machine;
 import safekit.linux.net.AddressProbe;
 import safekit.linux.process.Program;
-import safekit.node.admin.install.ModuleContexts;
-import safekit.node.admin.install.Modules;
-import safekit.node.admin.install.NewDirectory;
-import safekit.node.admin.install.Requirements;
+import safekit.node.admin.config.local.NewDirectory;
+import safekit.node.admin.platform.module.ModuleContexts;
+import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.module.Requirements;
 import safekit.node.cluster.OwnNode;
 
 /** Checks whether the answers to {@code init}, given on any node, fit on this node. */

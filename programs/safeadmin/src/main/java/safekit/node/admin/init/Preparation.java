@@ -20,10 +20,10 @@ import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.core.replication.coverage.StandbyDifferences;
 import safekit.linux.file.DurableFile;
-import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.coverage.StandbyFiles;
-import safekit.node.admin.install.ChangeRecord;
-import safekit.node.admin.install.ServiceTemplate;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.module.ChangeRecord;
+import safekit.node.admin.platform.module.ServiceTemplate;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 

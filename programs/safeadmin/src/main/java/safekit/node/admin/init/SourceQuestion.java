@@ -12,7 +12,7 @@ import safekit.api.init.Question;
 import safekit.core.config.init.DataSummary;
 import safekit.core.config.init.FirstStart;
 import safekit.core.config.init.TypedAnswers;
-import safekit.node.admin.link.NodeSession;
+import safekit.node.admin.platform.link.NodeSession;
 import safekit.node.cluster.Cluster;
 import safekit.node.local.Reporter;
 

@@ -16,10 +16,10 @@ import safekit.api.init.InitOutcome;
 import safekit.api.init.Question;
 import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.module.FilledTemplate;
-import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.coverage.StandbyFiles;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Handlers;
 
 /** The end of {@code init}: starts the new module, or prints the command that does. */
 public final class StartOffer {

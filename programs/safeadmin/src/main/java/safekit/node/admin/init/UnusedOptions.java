@@ -10,7 +10,7 @@ import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.application.User;
-import safekit.node.admin.operation.Call;
+import safekit.node.admin.platform.operation.Call;
 import safekit.node.cluster.Cluster;
 
 /** The options of {@code init} that would have no effect with this template or cluster. */

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import safekit.core.config.module.ModuleConfig;
-import safekit.node.admin.install.OptionalFiles;
+import safekit.node.admin.platform.module.OptionalFiles;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;

@@ -19,8 +19,8 @@ import safekit.core.diagnostics.notification.Spool;
 import safekit.core.diagnostics.notification.Target;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.linux.file.DurableFile;
-import safekit.node.admin.operation.Json;
-import safekit.node.admin.web.account.SharedEntries;
+import safekit.node.admin.platform.operation.Json;
+import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.home.Home;
 
 /** The targets and the switch that all nodes share. */

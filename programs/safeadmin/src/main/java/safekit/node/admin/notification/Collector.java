@@ -31,9 +31,9 @@ import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.PeriodicTask;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.SpaceReserve;
-import safekit.node.admin.install.Modules;
 import safekit.node.admin.notification.SenderService.Active;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.home.Home;
 
 /**

@@ -12,7 +12,7 @@ import java.util.UUID;
 import safekit.core.diagnostics.notification.Notification;
 import safekit.core.diagnostics.notification.Spool;
 import safekit.linux.file.DurableFile;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Json;
 
 /** The writing end of the durable queue that safenotif reads. One thread appends and prunes. */
 record EventQueue(Path directory) {

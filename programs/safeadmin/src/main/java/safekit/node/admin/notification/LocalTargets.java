@@ -16,7 +16,7 @@ import safekit.core.diagnostics.notification.Selection;
 import safekit.core.diagnostics.notification.Target;
 import safekit.core.diagnostics.notification.TargetRules;
 import safekit.linux.file.DurableFile;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.home.Home;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;

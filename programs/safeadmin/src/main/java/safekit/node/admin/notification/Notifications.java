@@ -10,8 +10,8 @@ import safekit.api.CommandFailed;
 import safekit.core.diagnostics.notification.DeliveryProblems;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.Verdict;
-import safekit.node.admin.context.DaemonContext;
-import safekit.node.admin.web.account.SharedEntries;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.home.Home;
 import safekit.node.problem.ProblemBoard;
 

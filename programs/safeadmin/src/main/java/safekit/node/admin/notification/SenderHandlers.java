@@ -20,9 +20,9 @@ import safekit.core.diagnostics.notification.InvalidTarget;
 import safekit.core.diagnostics.notification.Spool;
 import safekit.core.diagnostics.notification.Target;
 import safekit.core.protocol.local.Refusal;
-import safekit.node.admin.link.NodeClient;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.platform.link.NodeClient;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.Home;
 

@@ -43,8 +43,8 @@ import safekit.core.diagnostics.notification.Target.Mail;
 import safekit.core.diagnostics.notification.Target.Program;
 import safekit.core.diagnostics.notification.Target.Webhook;
 import safekit.core.diagnostics.notification.TargetRules;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Json;
 
 /**
  * Makes a target from the arguments of a call. What the call leaves out is kept.

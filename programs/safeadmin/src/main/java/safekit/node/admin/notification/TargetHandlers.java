@@ -17,10 +17,10 @@ import safekit.core.diagnostics.notification.Spool;
 import safekit.core.diagnostics.notification.Target;
 import safekit.core.diagnostics.notification.TargetRules;
 import safekit.core.web.ExternalText;
-import safekit.node.admin.install.Modules;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.home.Home;
 
 /** Changes the targets and the switch on all nodes. */

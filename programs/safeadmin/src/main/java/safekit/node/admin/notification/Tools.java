@@ -8,7 +8,7 @@ import java.util.Map;
 import safekit.core.diagnostics.notification.Spool;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.process.Program;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.home.Home;
 
 /** Runs the programs of the part {@code notifier}, whose libraries safeadmin does not load. */

@@ -17,9 +17,9 @@ import safekit.core.protocol.local.Refusal;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
-import safekit.node.admin.context.DaemonContext;
-import safekit.node.admin.link.NodeClient;
-import safekit.node.admin.operation.Call;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.link.NodeClient;
+import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.release.ReleaseAgent.Task;
 
 /** Sends the requests of a release to the {@link ReleaseAgent} of each node. */

@@ -25,10 +25,10 @@ import safekit.core.ha.release.ReleaseNode;
 import safekit.core.ha.release.ReleaseRules;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
-import safekit.node.admin.context.DaemonContext;
-import safekit.node.admin.install.Modules;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.admin.release.ReleaseAgent.Task;
 
 /**

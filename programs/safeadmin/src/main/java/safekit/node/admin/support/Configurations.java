@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import safekit.core.diagnostics.support.Redactor;
 import safekit.core.diagnostics.support.SecretPatterns;
-import safekit.node.admin.install.History;
-import safekit.node.admin.install.SavedConfiguration;
+import safekit.node.admin.config.archive.History;
+import safekit.node.admin.config.archive.SavedConfiguration;
 import safekit.node.home.ModuleHome;
 
 /**

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import safekit.core.diagnostics.message.CommandLogLine;
 import safekit.core.diagnostics.message.LogLine;
-import safekit.node.admin.handler.monitoring.LogHandlers;
+import safekit.node.admin.monitoring.LogHandlers;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.CommandLog;
 import safekit.node.store.Dates;

@@ -18,7 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import safekit.api.CommandFailed;
 import safekit.linux.file.FileTree;
-import safekit.node.admin.install.OptionalFiles;
+import safekit.node.admin.platform.module.OptionalFiles;
 import safekit.node.home.ModuleHome;
 
 /** The dumps of a module in {@code SAFEVAR/snapshot/modules/AM}. */

@@ -14,7 +14,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.SupportOperations;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.platform.module.Modules;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.MessageChannel;

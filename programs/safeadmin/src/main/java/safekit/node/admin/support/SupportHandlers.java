@@ -22,9 +22,9 @@ import safekit.core.protocol.local.LocalMessage;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.process.OomProtection;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.home.Home;
 import safekit.node.local.ThreadDumps;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Parsed;
 import safekit.core.config.xml.XmlBytes;
-import safekit.node.admin.install.OptionalFiles;
+import safekit.node.admin.platform.module.OptionalFiles;
 
 /** Reads files as text. It follows no symbolic link, which could lead to a key or a mount. */
 final class TextFiles {

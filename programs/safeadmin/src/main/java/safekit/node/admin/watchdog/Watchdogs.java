@@ -24,7 +24,7 @@ import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.protection.WatchdogTimer;
 import safekit.core.ha.protection.WatchdogTimer.Action;
 import safekit.linux.concurrent.PeriodicTask;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.platform.module.Modules;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.script.ApplicationMark;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import safekit.core.replication.backup.BackupPlan;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Json;
 
 /** The backup settings that earlier releases have stored. */
 class StoredSettingsTest {

@@ -16,6 +16,7 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.config.xml.Source;
 import safekit.core.diagnostics.health.Fact;
+import safekit.node.admin.platform.operation.TimedTasks;
 
 class CollectorsTest {
     @TempDir Path directory;

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.admin.web.account.NoPeers;
-import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.home.Home;
 
 class ClusterTargetsTest {

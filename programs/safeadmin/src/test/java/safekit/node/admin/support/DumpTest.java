@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import safekit.api.CommandFailed;
 import safekit.core.diagnostics.message.Message;
 import safekit.linux.file.FileTree;
-import safekit.node.admin.install.History;
+import safekit.node.admin.config.archive.History;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.ModuleLog;

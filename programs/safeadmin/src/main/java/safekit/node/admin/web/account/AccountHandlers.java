@@ -33,10 +33,11 @@ import safekit.core.web.KeyLimits;
 import safekit.core.web.SessionStamps;
 import safekit.core.web.UserFiles.User;
 import safekit.core.web.WebConfig;
-import safekit.node.admin.install.Modules;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.DateArgument;
-import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.DateArgument;
+import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.store.SharedEntries;
 
 /** The handlers of the {@code user} and {@code apikey} commands. */
 public record AccountHandlers(Accounts accounts, SharedEntries entries) {

@@ -25,6 +25,9 @@ import safekit.core.web.SharedState;
 import safekit.core.web.UserFiles;
 import safekit.core.web.UserFiles.User;
 import safekit.core.web.WebConfig;
+import safekit.node.admin.platform.store.Backups;
+import safekit.node.admin.platform.store.EntryStore;
+import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.home.Home;
 import safekit.node.problem.ProblemBoard;
 

@@ -15,6 +15,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.Role;
 import safekit.core.web.KeyLimits;
+import safekit.node.admin.platform.store.EntryStore;
 
 /** The API keys, each a shared entry with the SHA-256 hash of its token. Thread-safe. */
 record ApiKeys(EntryStore store) {

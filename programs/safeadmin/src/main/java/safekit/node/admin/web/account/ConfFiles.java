@@ -19,6 +19,8 @@ import safekit.core.web.SharedState;
 import safekit.core.web.UserFiles;
 import safekit.core.web.WebConfig;
 import safekit.linux.file.DurableFile;
+import safekit.node.admin.platform.store.Backups;
+import safekit.node.admin.platform.store.EntryStore;
 
 /**
  * Keeps httpd.conf, user.conf and group.conf in step with the shared entries. The store remembers

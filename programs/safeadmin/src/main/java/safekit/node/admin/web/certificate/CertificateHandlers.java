@@ -11,8 +11,8 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.CertificateOperations;
 import safekit.api.web.CertificateReport;
 import safekit.core.web.CertificateFacts;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Handlers;
 
 /** The handlers of {@link CertificateOperations}. */
 record CertificateHandlers(Certificates certificates, ServerNames names, InstantSource clock) {

@@ -18,7 +18,7 @@ import safekit.core.config.module.address.VirtualIp;
 import safekit.core.web.CertificateFacts;
 import safekit.core.web.InvalidLine;
 import safekit.core.web.WebConfig;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.platform.module.Modules;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.OwnNode;
 import safekit.node.home.Home;

@@ -13,7 +13,7 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.EventOperations;
 import safekit.core.web.RateLimit;
 import safekit.linux.concurrent.Poll;
-import safekit.node.admin.operation.Workload;
+import safekit.node.admin.platform.operation.Workload;
 
 /**
  * Limits how many web requests begin per second, and how many run at the same time. Each node and

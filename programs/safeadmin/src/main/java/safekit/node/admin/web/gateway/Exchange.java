@@ -20,7 +20,7 @@ import safekit.api.web.Envelope;
 import safekit.core.protocol.local.LocalMessage;
 import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandGuard;
 import safekit.node.local.MessageChannel;

@@ -15,7 +15,7 @@ import safekit.api.Problem;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.JobOperations;
 import safekit.core.protocol.local.LocalMessage.Output;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.local.Answer;
 
 /**

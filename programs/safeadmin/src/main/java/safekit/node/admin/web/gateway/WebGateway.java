@@ -14,7 +14,7 @@ import safekit.api.catalog.Catalog;
 import safekit.api.web.Envelope;
 import safekit.api.web.GatewayOperations;
 import safekit.api.web.WebSettings;
-import safekit.node.admin.operation.Dispatcher;
+import safekit.node.admin.platform.operation.Dispatcher;
 import safekit.node.admin.web.account.Accounts;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.home.Home;

@@ -8,11 +8,11 @@ import safekit.api.catalog.WebOperations;
 import safekit.api.web.WebBootSetting;
 import safekit.api.web.WebServiceStatus;
 import safekit.core.web.WebConfig.Authentication;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.admin.web.account.Account;
 import safekit.node.admin.web.account.Accounts;
-import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.admin.web.certificate.Certificates;
 
 /** The handlers of {@link WebOperations}. */

@@ -3,6 +3,7 @@ package safekit.node.admin.web.account;
 import java.util.List;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
+import safekit.node.admin.platform.store.Peers;
 
 /** For a node that exchanges its entries with no other. */
 public record NoPeers() implements Peers {

@@ -14,8 +14,10 @@ import safekit.api.Problem;
 import safekit.api.Progress;
 import safekit.api.Result;
 import safekit.api.Role;
-import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.store.Peers;
+import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.home.Home;
 import safekit.node.local.Reporter;
 

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import safekit.core.web.InvalidLine;
 import safekit.core.web.WebConfig;
+import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.admin.web.account.Accounts;
 import safekit.node.admin.web.account.NoPeers;
-import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.home.Home;
 
 /** Turns the settings of a test into an httpd.conf. */

@@ -33,7 +33,7 @@ import safekit.api.catalog.ModuleFileOperations;
 import safekit.api.config.FileContent;
 import safekit.api.web.Envelope;
 import safekit.core.protocol.local.LocalCodec;
-import safekit.node.admin.operation.Call;
+import safekit.node.admin.platform.operation.Call;
 import safekit.node.local.LocalConnection;
 
 class GatewayRequestTest {

@@ -19,7 +19,7 @@ import safekit.api.Role;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.EventOperations;
 import safekit.api.web.Envelope;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.local.LocalConnection;
 
 /** API keys with an expiry or a scope. */

@@ -10,7 +10,7 @@ import safekit.core.protocol.local.LocalMessage;
 import safekit.core.protocol.local.LocalMessage.Exit;
 import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.node.admin.operation.Json;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.home.Home;
 import safekit.node.local.LocalConnection;
 

@@ -1,0 +1,70 @@
+package safekit.node.admin.config.archive;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.core.config.Finding;
+import safekit.core.config.Parsed;
+import safekit.core.config.init.TemplateDeclaration;
+import safekit.core.config.init.TemplateParameter;
+import safekit.core.config.xml.XmlBytes;
+import safekit.linux.file.FileTree;
+import safekit.node.admin.platform.module.SetupScript;
+import safekit.node.home.Home;
+
+/** A {@code .safe} file from which {@code init} creates a module. */
+public record Template(Path archive, String userconfig, TemplateDeclaration declaration) {
+    static Template read(Path archive) throws IOException, CommandFailed {
+        byte[] userconfig = ModuleArchive.userconfig(archive);
+        String xml = usable(XmlBytes.decode(archive + ": conf/userconfig.xml", userconfig));
+        byte[] declared = ModuleArchive.file(archive, Path.of(TemplateDeclaration.FILE));
+        if (declared == null) {
+            return new Template(archive, xml, TemplateDeclaration.implicit(xml));
+        }
+        String file = archive + ": " + TemplateDeclaration.FILE;
+        return new Template(archive, xml, parse(file, declared));
+    }
+
+    /** The parameters that the files of an installed module declare. */
+    public static List<TemplateParameter> parametersIn(Path module)
+            throws IOException, CommandFailed {
+        Path file = module.resolve(TemplateDeclaration.FILE);
+        return Files.exists(file)
+                ? parse(file.toString(), Files.readAllBytes(file)).parameters()
+                : List.of();
+    }
+
+    private static TemplateDeclaration parse(String file, byte[] content) throws CommandFailed {
+        return usable(TemplateDeclaration.read(file, usable(XmlBytes.decode(file, content))));
+    }
+
+    private static <T> T usable(Parsed<T> parsed) throws CommandFailed {
+        for (Finding finding : parsed.findings()) {
+            if (finding.isError()) {
+                throw new CommandFailed(Code.INVALID_CONFIGURATION, finding.text());
+            }
+        }
+        return parsed.usable();
+    }
+
+    /** Runs its {@link SetupScript} from a temporary copy, and returns the output. */
+    public String run(Home home, SetupScript action, Map<String, String> values)
+            throws IOException, CommandFailed {
+        if (declaration.isImplicit()) {
+            return "";
+        }
+        // Not in /tmp or SAFEVAR, which are often mounted with noexec.
+        Path scratch = Files.createTempDirectory(home.safe().resolve("private"), ".template");
+        try {
+            Path copy = scratch.resolve("module");
+            var _ = ModuleArchive.unpack(archive, copy);
+            return action.run(home, copy, values);
+        } finally {
+            FileTree.delete(scratch);
+        }
+    }
+}

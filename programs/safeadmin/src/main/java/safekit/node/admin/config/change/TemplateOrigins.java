@@ -1,0 +1,148 @@
+package safekit.node.admin.config.change;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.GZIPInputStream;
+import safekit.api.CommandFailed;
+import safekit.core.config.init.TemplateFiles;
+import safekit.core.diagnostics.problem.Problem;
+import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.node.admin.config.archive.ModuleArchive;
+import safekit.node.admin.config.archive.Templates;
+import safekit.node.admin.config.local.Configuration;
+import safekit.node.admin.platform.module.Modules;
+import safekit.node.home.ModuleHome;
+
+/** Finds the template from which a module was made, and its current version. Thread-safe. */
+public final class TemplateOrigins {
+    public static final int MAX_FILE_BYTES = 1 << 20;
+
+    private final Modules modules;
+    private final Map<String, Checked> checked = new ConcurrentHashMap<>();
+
+    /** Each includes its {@link TemplateFiles#ORIGIN}, if it has one. */
+    public record Update(TemplateFiles origin, TemplateFiles latest) {
+        public boolean isDue() {
+            return !origin.equals(latest);
+        }
+    }
+
+    private record Checked(long configuredAt, List<Problem> notices) {}
+
+    public TemplateOrigins(Modules modules) {
+        this.modules = modules;
+    }
+
+    /** Empty unless the active configuration comes from one of the supplied templates. */
+    public Optional<Update> of(ModuleHome module) throws IOException, CommandFailed {
+        Optional<TemplateFiles> origin = origin(module.active());
+        if (origin.isEmpty()) {
+            return Optional.empty();
+        }
+        for (Path archive : new Templates(modules.home()).named(origin.get().template())) {
+            byte[] latest = ModuleArchive.file(archive, Path.of(TemplateFiles.ORIGIN));
+            if (latest != null) {
+                return parse(new String(latest, StandardCharsets.ISO_8859_1))
+                        .map(each -> new Update(origin.get(), each));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The modules of releases that recorded no origin are recognized by their contents. */
+    private Optional<TemplateFiles> origin(Path files) throws IOException {
+        Path released = modules.home().safe().resolve("private/conf/released-templates.gz");
+        String recorded = read(files, List.of(TemplateFiles.ORIGIN)).text(TemplateFiles.ORIGIN);
+        if (!recorded.isEmpty() || Files.notExists(released)) {
+            return parse(recorded);
+        }
+        try (var in = new GZIPInputStream(Files.newInputStream(released))) {
+            List<TemplateFiles> all =
+                    TemplateFiles.parse(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
+            return read(
+                            files,
+                            all.stream()
+                                    .flatMap(each -> each.files().keySet().stream())
+                                    .distinct()
+                                    .toList())
+                    .closest(all);
+        }
+    }
+
+    private static Optional<TemplateFiles> parse(String origin) {
+        return TemplateFiles.parse(origin).stream()
+                .findFirst()
+                .map(each -> each.with(TemplateFiles.ORIGIN, origin));
+    }
+
+    /**
+     * Reads those of the files that exist, with Unix line endings. In a script each byte becomes
+     * one character, so that it keeps whatever encoding it has. Of a large file only the beginning
+     * is read.
+     */
+    public static TemplateFiles read(Path module, Collection<String> paths) throws IOException {
+        var texts = new TreeMap<String, String>();
+        for (String path : paths) {
+            Path file = module.resolve(path);
+            if (Files.isRegularFile(file)) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    String xml =
+                            path.equals(TemplateFiles.USERCONFIG)
+                                    ? Configuration.xmlText(file)
+                                    : null;
+                    texts.put(
+                            path,
+                            (xml == null
+                                            ? new String(
+                                                    in.readNBytes(MAX_FILE_BYTES),
+                                                    StandardCharsets.ISO_8859_1)
+                                            : xml)
+                                    .replace("\r\n", "\n"));
+                }
+            }
+        }
+        return new TemplateFiles("", texts);
+    }
+
+    /** The templates change only with an upgrade, which restarts safeadmin. */
+    public List<Problem> notices() throws IOException {
+        var notices = new ArrayList<Problem>();
+        for (String name : modules.installed().keySet()) {
+            long configuredAt =
+                    modules.home(name).userConf().resolve("safeconf.xml").toFile().lastModified();
+            Checked known = checked.get(name);
+            if (known == null || known.configuredAt() != configuredAt) {
+                known = new Checked(configuredAt, configuredAt == 0 ? List.of() : noticesOf(name));
+                checked.put(name, known);
+            }
+            notices.addAll(known.notices());
+        }
+        return notices;
+    }
+
+    private List<Problem> noticesOf(String name) throws IOException {
+        try {
+            return of(modules.home(name)).filter(Update::isDue).stream()
+                    .map(
+                            each ->
+                                    ProblemCode.TEMPLATE_UPDATE
+                                            .problem()
+                                            .in(name)
+                                            .about(each.latest().template().replaceFirst(".*/", ""))
+                                            .fixedBy("safekit module update -m " + name))
+                    .toList();
+        } catch (CommandFailed damaged) {
+            throw new IOException(damaged.sentence(), damaged);
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package safekit.node.admin.config.change;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.core.config.init.TemplateFiles;
+import safekit.core.config.module.FilledTemplate;
+
+/**
+ * What {@code module update} changes in a module's files. An update and its undo are both a
+ * three-way merge, so either keeps the administrator's edits.
+ *
+ * @param before the files that change; an empty text stands for a missing file
+ * @param lines the differences, for the plan
+ */
+record TemplateUpdate(TemplateFiles before, TemplateFiles after, List<String> lines) {
+    /** The files in which the administrator has chosen the module's version, or the update's. */
+    record Choices(List<String> keep, List<String> replace) {}
+
+    /** Makes the changes from {@code base} to {@code next} in the files of the module. */
+    static TemplateUpdate of(
+            Path module, TemplateFiles base, TemplateFiles next, Choices choices, TextMerge merge)
+            throws IOException, CommandFailed {
+        var paths = new TreeSet<>(base.files().keySet());
+        paths.addAll(next.files().keySet());
+        check(choices, paths);
+        paths.removeAll(choices.keep());
+        TemplateFiles own = TemplateOrigins.read(module, paths);
+        var update =
+                new TemplateUpdate(
+                        new TemplateFiles(next.template(), Map.of()),
+                        new TemplateFiles(next.template(), Map.of()),
+                        List.of());
+        var conflicts = new TreeMap<String, List<String>>();
+        for (String path : paths) {
+            String mine = own.text(path);
+            // Even a value that was the template's default is the administrator's now.
+            UnaryOperator<String> filled =
+                    text ->
+                            path.equals(TemplateFiles.USERCONFIG)
+                                    ? FilledTemplate.withMacrosOf(text, mine)
+                                    : text;
+            boolean replaced =
+                    choices.replace().contains(path) || path.equals(TemplateFiles.ORIGIN);
+            TextMerge.Merged merged =
+                    merge.merge(
+                            path,
+                            replaced ? mine : filled.apply(base.text(path)),
+                            mine,
+                            filled.apply(next.text(path)));
+            if (merged.text().equals(mine)) {
+                continue;
+            }
+            if (mine.length() >= TemplateOrigins.MAX_FILE_BYTES || mine.indexOf(0) >= 0) {
+                throw new CommandFailed(
+                                Code.UNSUPPORTED,
+                                path
+                                        + " is a binary file or larger than 1 MiB, and cannot be merged")
+                        .advise("add --keep " + path);
+            }
+            if (merged.clean()) {
+                update = update.with(path, mine, merged.text(), merge);
+            } else {
+                conflicts.put(path, merged.conflicts());
+            }
+        }
+        if (!conflicts.isEmpty()) {
+            throw conflict(conflicts);
+        }
+        return update;
+    }
+
+    private static void check(Choices choices, Set<String> paths) throws CommandFailed {
+        for (String path :
+                Stream.concat(choices.keep().stream(), choices.replace().stream()).toList()) {
+            if (!paths.contains(path)) {
+                throw new CommandFailed(Code.INVALID_ARGUMENT, "the update has no file " + path)
+                        .because("it has " + String.join(", ", paths));
+            }
+            if (choices.keep().contains(path) && choices.replace().contains(path)) {
+                throw new CommandFailed(
+                        Code.INVALID_ARGUMENT, path + " cannot be both kept and replaced");
+            }
+        }
+        if (choices.replace().contains(TemplateFiles.USERCONFIG)) {
+            throw new CommandFailed(
+                            Code.INVALID_ARGUMENT,
+                            "userconfig.xml cannot be replaced, because the module would lose its further directories and its split-brain protection")
+                    .advise("use --keep, and copy the update's lines by hand");
+        }
+    }
+
+    private TemplateUpdate with(String path, String old, String text, TextMerge merge)
+            throws IOException {
+        var all = new ArrayList<>(lines);
+        if (!path.equals(TemplateFiles.ORIGIN)) {
+            all.addAll(
+                    old.isEmpty() || text.isEmpty()
+                            ? List.of(path + (old.isEmpty() ? " is added." : " is removed."))
+                            : merge.diff(path, old, text));
+        }
+        return new TemplateUpdate(before.with(path, old), after.with(path, text), all);
+    }
+
+    /** The console reads the paths from the cause. */
+    private static CommandFailed conflict(Map<String, List<String>> conflicts) {
+        var details = new StringBuilder();
+        conflicts.forEach(
+                (path, lines) ->
+                        details.append("\n")
+                                .append(path)
+                                .append(":\n")
+                                .append(String.join("\n", lines)));
+        return new CommandFailed(
+                        Code.CONFLICT,
+                        "nothing was changed, because the update conflicts with your edits in "
+                                + String.join(" and ", conflicts.keySet()))
+                .because(details.toString())
+                .advise(
+                        "\nFor each file, add --keep FILE to leave it as it is, or --replace FILE to take the update's version of a script");
+    }
+
+    Change toChange(String summary) {
+        var others = new TreeMap<>(after.files());
+        String xml = others.remove(TemplateFiles.USERCONFIG);
+        return new Change(
+                summary, text -> xml == null ? text : xml, _ -> true, !lines.isEmpty(), others);
+    }
+}

@@ -1,0 +1,2 @@
+/** The handlers that install and configure modules, and deliver their configurations. */
+package safekit.node.admin.config;

@@ -1,2 +1,0 @@
-/** What the handlers and background tasks of safeadmin share. */
-package safekit.node.admin.context;

@@ -1,0 +1,170 @@
+package safekit.node.admin.control;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import safekit.api.Arguments;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Problem;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.MonitoringOperations;
+import safekit.api.control.ControlPlan;
+import safekit.core.config.module.service.Mode;
+import safekit.core.diagnostics.status.Condition;
+import safekit.core.diagnostics.status.Member;
+import safekit.core.diagnostics.status.MemberText;
+import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.link.NodeClient;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.ForwardingReporter;
+import safekit.node.local.Reporter;
+
+/**
+ * Runs commands for a call's module on any of its nodes, as steps of the call's job. They continue
+ * if the caller disconnects.
+ */
+public record NodeControl(DaemonContext context, Call call) {
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration CANCEL_CHECK = Duration.ofMillis(500);
+    private static final Duration POLL = Duration.ofMillis(20);
+
+    /** How a running module of any version refuses {@code start}. */
+    private static final String ALREADY_STARTED = "the module is already started";
+
+    /** Asks each node, because what the nodes have last published can be seconds old. */
+    public ControlPlan.Situation situation() throws CommandFailed {
+        String module = call.module();
+        var conditions = new LinkedHashMap<String, Condition>();
+        var unreachable = new ArrayList<String>();
+        Mode mode = null;
+        for (String node : context.cluster().required().config().nodes()) {
+            try {
+                for (Member.ConfiguredModule each : member(node).modules()) {
+                    Condition condition = each.condition();
+                    if (each.module().equals(module) && condition != null) {
+                        mode = each.mode();
+                        conditions.put(node, condition);
+                    }
+                }
+            } catch (IOException | CommandFailed e) {
+                call.warn("Note: %s cannot be asked: %s".formatted(node, e.getMessage()));
+                unreachable.add(node);
+            }
+        }
+        if (mode == null) {
+            throw new CommandFailed(
+                            Code.NOT_FOUND,
+                            "the module %s is not configured on any reachable node"
+                                    .formatted(module))
+                    .advise("%s lists the modules", "safekit cluster state");
+        }
+        return new ControlPlan.Situation(module, mode, conditions, unreachable);
+    }
+
+    public Member member(String node) throws IOException, CommandFailed {
+        Request request = Request.of("root", MonitoringOperations.STATUS_NODE.name());
+        String text = context.client().askText(node, request, STATUS_TIMEOUT);
+        return MemberText.parse(node, text.lines().toList());
+    }
+
+    public void start(String node) throws CommandFailed {
+        run(node, ControlOperations.START.arguments(), "is starting");
+    }
+
+    /** Waits for this many seconds; 0 means no limit. */
+    public void awaitReady(String node, int seconds) throws CommandFailed {
+        run(
+                node,
+                ControlOperations.WAITSTART.arguments().with(ControlOperations.TIMEOUT, seconds),
+                "is ready");
+    }
+
+    /** Waits for the end of the stop for this many seconds; 0 means no limit. */
+    public void stop(String node, int seconds) throws CommandFailed {
+        run(node, ControlOperations.STOP.arguments(), "is stopping");
+        run(
+                node,
+                ControlOperations.WAITSTOP.arguments().with(ControlOperations.TIMEOUT, seconds),
+                "has stopped");
+    }
+
+    /** Reports the outcome as a step, or fails with the name of the node. */
+    public void run(String node, Arguments<?> step, String outcome) throws CommandFailed {
+        try {
+            execute(node, step.with(Common.MODULE, call.module()));
+            call.step("%s: %s %s.".formatted(node, call.module(), outcome));
+        } catch (IOException | CommandFailed e) {
+            Problem problem =
+                    e instanceof CommandFailed refused
+                            ? refused.problem()
+                            : Problem.of(Code.FAILED, String.valueOf(e.getMessage()));
+            if (problem.message().startsWith(ALREADY_STARTED)) {
+                return;
+            }
+
+            throw new CommandFailed(
+                    new Problem(
+                            problem.code(),
+                            node + ": " + problem.message(),
+                            problem.cause(),
+                            problem.advice(),
+                            problem.nextSteps()));
+        }
+    }
+
+    /** A lost connection to the caller must not leave the module half started or stopped. */
+    private void execute(String node, Arguments<?> step) throws IOException, CommandFailed {
+        if (call.isCancelled()) {
+            throw cancelled();
+        }
+        String own = context.cluster().required().ownNode();
+        if (node.equals(own)) {
+            context.handlers().invoke(step, call.reportingTo(new Unattended(call)));
+            return;
+        }
+        Request request = call.request(step.with(Common.USER, call.author() + "@" + own));
+        var end = new CompletableFuture<Boolean>();
+        NodeClient client = context.client();
+        try {
+            await(Threads.call("command for " + node, () -> client.askText(node, request, end)));
+        } finally {
+            end.complete(true);
+        }
+    }
+
+    private void await(Future<String> answer) throws IOException, CommandFailed {
+        var resync = new ResyncProgress(context, call);
+        while (!call.isCancelled()) {
+            if (!Poll.until(CANCEL_CHECK, POLL, answer::isDone)) {
+                resync.update(context.states().of(call.module()));
+            } else if (answer.state() == Future.State.SUCCESS) {
+                return;
+            } else if (answer.exceptionNow() instanceof CommandFailed refused) {
+                throw refused;
+            } else {
+                throw new IOException(answer.exceptionNow());
+            }
+        }
+        throw cancelled();
+    }
+
+    private static CommandFailed cancelled() {
+        return new CommandFailed(Code.CANCELLED, "the job was cancelled");
+    }
+
+    /** Passes reports on, and gives up only when the job is cancelled. */
+    public record Unattended(Reporter target) implements ForwardingReporter {
+        @Override
+        public boolean isAbandoned() {
+            return target.isCancelled();
+        }
+    }
+}

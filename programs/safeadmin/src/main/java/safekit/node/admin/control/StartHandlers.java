@@ -1,0 +1,152 @@
+package safekit.node.admin.control;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.ZoneId;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.ControlOperations;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.ha.mirror.Command;
+import safekit.core.ha.mirror.ModuleCommand;
+import safekit.node.admin.config.local.RunningModule;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.DateArgument;
+import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.supervision.StartMark;
+import safekit.node.home.ModuleHome;
+import safekit.node.store.GenerationFile;
+
+/** Starts and restarts modules, and switches them over. */
+public record StartHandlers(DaemonContext context) {
+    public void register(Handlers handlers) {
+        handlers.addAction(ControlOperations.START, call -> start(Command.start, call));
+        handlers.addAction(ControlOperations.PRIM, this::prim);
+        handlers.addAction(ControlOperations.PRIMFORCE, call -> start(Command.primforce, call));
+        handlers.addAction(ControlOperations.SECOND, this::second);
+        handlers.addAction(ControlOperations.SECONDFORCE, this::secondForce);
+        handlers.addAction(ControlOperations.RESTART, call -> restart(Command.restart, call));
+        handlers.addAction(ControlOperations.STOPSTART, call -> restart(Command.stopstart, call));
+        handlers.addAction(ControlOperations.SWAP, this::swap);
+    }
+
+    private void start(Command command, Call call) throws IOException, CommandFailed {
+        start(new Start(command, false, false, 0), call);
+    }
+
+    private void prim(Call call) throws IOException, CommandFailed {
+        start(new Start(Command.prim, call.has(ControlOperations.FULLSYNC), false, 0), call);
+    }
+
+    private void second(Call call) throws IOException, CommandFailed {
+        boolean fullsync = call.has(ControlOperations.FULLSYNC);
+        start(new Start(Command.second, fullsync, call.has(ControlOperations.DISCARD), 0), call);
+    }
+
+    private void secondForce(Call call) throws IOException, CommandFailed {
+        String date = call.get(ControlOperations.SINCE);
+        long since = DateArgument.parse(date, ZoneId.systemDefault());
+        if (since <= 0) {
+            throw new CommandFailed(Code.INVALID_ARGUMENT, "'%s' is before 1970".formatted(date));
+        }
+        start(new Start(Command.second, false, false, since), call);
+    }
+
+    /**
+     * How to start a module.
+     *
+     * @param since files modified before this time, in epoch seconds, are not resynced; 0 for none
+     */
+    private record Start(Command command, boolean fullsync, boolean discard, long since) {}
+
+    private void start(Start start, Call call) throws IOException, CommandFailed {
+        ModuleHome module = context.configured(call);
+        String name = module.name();
+        Command command = start.command();
+        if (command != Command.start) {
+            new ModuleCommands(context).requireMirror(name, command.name());
+            ModuleConfig config = context.modules().readable(name);
+            if (config != null && config.directories().isEmpty()) {
+                call.warnIgnored(
+                        "without replicated directories",
+                        ControlOperations.FULLSYNC,
+                        ControlOperations.DISCARD,
+                        ControlOperations.SINCE);
+            } else if (start.discard()
+                    && Files.exists(module.generationSlots())
+                    && GenerationFile.read(module.generationSlots()).held() != 0) {
+                call.warnIgnored("after the first resync", ControlOperations.DISCARD);
+            }
+        }
+        context.stops().awaitEnd(name, command.name(), call);
+        new Transition(context, call).expect(DisplayState::isReady);
+        if (!context.runs(name)) {
+            launch(module, start, call);
+        } else if (start.since() != 0 || start.discard()) {
+            throw RunningModule.refusal(name, "is running");
+        } else {
+            new ModuleCommands(context)
+                    .send(ModuleCommands.order(command, start.fullsync(), call), call);
+        }
+    }
+
+    private void launch(ModuleHome module, Start start, Call call)
+            throws IOException, CommandFailed {
+        String name = module.name();
+        Command command = start.command();
+        boolean startsAtBoot = context.boots().awaits(name);
+        context.stops().await(name, command.name(), () -> context.boots().prepare(name));
+        long lastLogLine = context.records().lastLine(name);
+        var order =
+                new ModuleCommand(
+                        command, start.fullsync(), "called by " + call.author(), false, "");
+        try {
+            context.supervisor()
+                    .start(name, order.withSince(start.since()).withDiscard(start.discard()));
+        } catch (CommandFailed refused) {
+            if (startsAtBoot && command == Command.start && context.runs(name)) {
+                return; // The start at boot was waiting for the same thing, and came first.
+            }
+            throw refused;
+        }
+        StartMark.of(module).set();
+        var decision = new StartDecision(context, name, lastLogLine, call);
+        if (command == Command.start) {
+            decision.awaitBegin();
+            return;
+        }
+        try {
+            decision.await(command);
+        } catch (CommandFailed refused) {
+            StartMark.of(module).clear();
+            throw refused;
+        }
+    }
+
+    private void restart(Command command, Call call) throws IOException, CommandFailed {
+        var transition = new Transition(context, call);
+        new ModuleCommands(context).send(ModuleCommands.order(command, false, call), call);
+        transition.showOrExpect(DisplayState::isReady);
+    }
+
+    private void swap(Call call) throws IOException, CommandFailed {
+        ModuleCommand order = ModuleCommands.order(Command.swap, false, call);
+        boolean nosync = call.has(ControlOperations.NOSYNC);
+        String module = context.configured(call).name();
+        boolean wasPrimary = context.states().of(module).state().serves();
+        var transition = new Transition(context, call);
+        new ModuleCommands(context).send(nosync ? order.withoutSync() : order, call);
+        transition.showOrExpect(now -> isSwitchedOver(now, wasPrimary, nosync));
+    }
+
+    private static boolean isSwitchedOver(DisplayState now, boolean wasPrimary, boolean nosync) {
+        if (wasPrimary && nosync) {
+            return now.equals(new DisplayState(ModuleState.WAIT, Substate.NotReady));
+        }
+        return now.isReady() && now.state().serves() != wasPrimary;
+    }
+}

@@ -1,0 +1,185 @@
+package safekit.node.admin.data;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.catalog.ReplicationOperations;
+import safekit.api.replication.VerificationReport;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.diagnostics.problem.Fix;
+import safekit.core.diagnostics.problem.Impact;
+import safekit.core.diagnostics.problem.Problem;
+import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.core.diagnostics.problem.Severity;
+import safekit.core.protocol.local.Refusal;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
+import safekit.linux.file.DurableFile;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.link.NodeClient;
+import safekit.node.admin.platform.link.NodeSession;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemBoard;
+import safekit.node.problem.ProblemFile;
+
+/**
+ * Keeps the result of each module's last verification on both nodes, and starts the next one after
+ * {@code verify_days}. Only one thread of the board calls {@link #find}.
+ */
+final class VerificationRecords implements ProblemBoard.Source {
+    private static final int MAX_QUOTED = 3;
+    private static final int MAX_LENGTH = 600;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** Not a whole day, so that a nightly backup cannot interrupt every attempt. */
+    private static final Duration RETRY = Duration.ofHours(17);
+
+    private final DaemonContext context;
+    private final Map<String, Attempt> attempts = new HashMap<>();
+
+    /**
+     * @param error completes with the reason if the verification fails, and otherwise with an empty
+     *     text
+     */
+    private record Attempt(Deadline retry, CompletableFuture<String> error) {}
+
+    VerificationRecords(DaemonContext context) {
+        this.context = context;
+    }
+
+    void share(VerificationReport report, Call call) throws IOException, CommandFailed {
+        String quoted =
+                report.differences().stream().limit(MAX_QUOTED).collect(Collectors.joining("; "));
+        String text =
+                quoted.substring(0, Math.min(quoted.length(), MAX_LENGTH))
+                                .replaceAll("\\p{Cc}", "?")
+                        + (report.differenceCount() > MAX_QUOTED ? "; ..." : "");
+        var request = ReplicationOperations.VERIFIED.arguments().with(Common.MODULE, call.module());
+        for (String node : context.nodes().of(context.configured(call))) {
+            try {
+                var _ =
+                        context.client()
+                                .ask(
+                                        node,
+                                        text.isEmpty()
+                                                ? request
+                                                : request.with(
+                                                        ReplicationOperations.DIFFERENCES, text),
+                                        NodeClient::request,
+                                        NodeClient.after(TIMEOUT));
+            } catch (IOException | CommandFailed e) {
+                // An earlier version keeps no record.
+                if (!Refusal.UNKNOWN_OPERATION.isIn(String.valueOf(e.getMessage()))) {
+                    call.warn(
+                            "Note: %s has not stored this result: %s"
+                                    .formatted(node, e.getMessage()));
+                }
+            }
+        }
+    }
+
+    /**
+     * @param differences empty if the copies are equal
+     */
+    void store(ModuleHome module, String differences) throws IOException, CommandFailed {
+        List<Fix> repairs =
+                context.nodes().of(module).stream()
+                        .map(
+                                node ->
+                                        Fix.run(
+                                                        "safekit rfsrepair --source %s -m %s"
+                                                                .formatted(node, module.name()))
+                                                .when("when.sourceIs", node))
+                        .toList();
+        Problem problem =
+                ProblemCode.COPIES_DIFFER
+                        .problem()
+                        .in(module.name())
+                        .with(Impact.NOT_REPLICATED)
+                        .with("differences", differences)
+                        .fixedBy(repairs);
+        ProblemFile.differences(module).write(differences.isEmpty() ? List.of() : List.of(problem));
+        DurableFile.write(stamp(module), "");
+        context.board().refresh();
+    }
+
+    private static Path stamp(ModuleHome module) {
+        return module.userVar().resolve("copies.compared");
+    }
+
+    @Override
+    public List<Problem> find() throws IOException {
+        var problems = new ArrayList<Problem>();
+        for (String name : context.modules().configured()) {
+            ModuleHome module = context.modules().home(name);
+            ModuleConfig config = context.modules().readable(name);
+            problems.addAll(ProblemFile.differences(module).read());
+            if (config != null && config.rfs() != null && config.replication().verifyDays() > 0) {
+                problems.addAll(
+                        runIfDue(module, Duration.ofDays(config.replication().verifyDays())));
+            }
+        }
+        return problems;
+    }
+
+    private List<Problem> runIfDue(ModuleHome module, Duration interval) throws IOException {
+        String name = module.name();
+        Path since = Files.exists(stamp(module)) ? stamp(module) : module.safeconf();
+        Duration age =
+                Duration.ofMillis(System.currentTimeMillis() - since.toFile().lastModified()).abs();
+        if (age.compareTo(interval) < 0
+                || !context.states()
+                        .of(name)
+                        .equals(new DisplayState(ModuleState.SECOND, Substate.Ready))) {
+            return List.of();
+        }
+        Attempt last = attempts.get(name);
+        if (last == null || (last.retry().hasPassed() && last.error().isDone())) {
+            attempts.put(
+                    name,
+                    new Attempt(
+                            Deadline.after(RETRY),
+                            Threads.supply("verification of " + name, () -> verify(name))));
+            return List.of();
+        }
+        String error = last.error().getNow("");
+        return error.isEmpty()
+                ? List.of()
+                : List.of(
+                        ProblemCode.CHECK_FAILED
+                                .here()
+                                .in(name)
+                                .about("whether the copies are equal")
+                                .with(Severity.NOTICE)
+                                .with("error", error)
+                                .fixedBy("safekit rfsverify -m " + name));
+    }
+
+    private String verify(String module) {
+        try (NodeSession session = context.client().local(NodeClient.ROOT)) {
+            session.call(
+                    NodeClient.request(
+                            ReplicationOperations.RFSVERIFY
+                                    .arguments()
+                                    .with(Common.MODULE, module)
+                                    .with(ReplicationOperations.SLOW, true)));
+            return "";
+        } catch (IOException | CommandFailed e) {
+            return Objects.requireNonNullElse(e.getMessage(), e.toString());
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package safekit.node.admin.drill.sandbox;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import safekit.core.diagnostics.problem.Problem;
+import safekit.core.ha.drill.Drill;
+import safekit.core.ha.drill.Drill.Outcome;
+import safekit.core.ha.drill.DrillStep;
+import safekit.core.ha.drill.PrimarySample;
+import safekit.core.ha.drill.SandboxFindings;
+import safekit.linux.file.DurableFile;
+import safekit.node.admin.platform.operation.Json;
+
+/**
+ * The directory through which safeadmin, the sandbox's service and the drill inside it communicate.
+ * It exists only in the mount namespace of that service.
+ */
+public record SandboxFiles(Path top) {
+    static final SandboxFiles OWN = new SandboxFiles(Path.of("/run/safekit-sandbox"));
+
+    /**
+     * What safeadmin asks for, once the files are frozen.
+     *
+     * @param command the user's probe; may be empty
+     */
+    public record Request(
+            Drill.Setup setup,
+            List<String> probes,
+            String command,
+            List<String> missingMounts,
+            List<String> overlaidMounts,
+            PrimarySample primary) {}
+
+    /** How far the drill has come. */
+    public record Progress(Drill drill, SandboxFindings findings) {
+        public static Progress begun(Drill.Setup setup, List<String> probes) {
+            return new Progress(
+                    Drill.planned(setup).begin(DrillStep.SANDBOX), SandboxFindings.planned(probes));
+        }
+
+        public boolean isRunning() {
+            return drill.outcome() == Outcome.RUNNING;
+        }
+
+        public Progress endedBy(Problem problem) {
+            return new Progress(drill.endedBy(problem), findings);
+        }
+    }
+
+    static SandboxFiles of(long pid) {
+        return new SandboxFiles(Path.of("/proc/" + pid + "/root" + OWN.top));
+    }
+
+    Path scratch() {
+        return top.resolve("scratch");
+    }
+
+    /** The only part that is visible inside the sandbox. */
+    Path exchange() {
+        return top.resolve("exchange");
+    }
+
+    /** Empty if the file does not exist. */
+    String text(String name) throws IOException {
+        try {
+            return new String(Files.readAllBytes(exchange().resolve(name)), StandardCharsets.UTF_8)
+                    .strip();
+        } catch (NoSuchFileException absent) {
+            return "";
+        }
+    }
+
+    <T extends Record> Optional<T> read(Class<T> type) throws IOException {
+        String json = text(type.getSimpleName());
+        return json.isEmpty() ? Optional.empty() : Optional.of(Json.read(type, json));
+    }
+
+    void write(Record value) throws IOException {
+        DurableFile.writePrivately(
+                exchange().resolve(value.getClass().getSimpleName()),
+                Json.write(value).getBytes(StandardCharsets.UTF_8));
+    }
+}

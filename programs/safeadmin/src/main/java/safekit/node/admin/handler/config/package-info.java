@@ -1,2 +1,0 @@
-/** The handlers that install and configure modules, and deliver their configurations. */
-package safekit.node.admin.handler.config;

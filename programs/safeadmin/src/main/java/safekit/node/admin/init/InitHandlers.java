@@ -1,0 +1,105 @@
+package safekit.node.admin.init;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.catalog.InitOperations;
+import safekit.api.catalog.MonitoringOperations;
+import safekit.api.init.InitOutcome;
+import safekit.api.init.InitQuestions;
+import safekit.api.init.InitVerdict;
+import safekit.api.init.NodeData;
+import safekit.api.init.Question;
+import safekit.core.diagnostics.problem.Language;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.module.FreedDirectories;
+import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.disk.FileCounter;
+
+/** Creates a module from a template, and checks on this node the answers given on any node. */
+public record InitHandlers(DaemonContext context, FirstModule creation) {
+    private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(10);
+
+    public void register(Handlers handlers) {
+        handlers.add(InitOperations.INIT, this::init);
+        handlers.add(InitOperations.QUESTIONS, this::questions);
+        handlers.add(InitOperations.VERIFY, this::verify);
+        handlers.addAction(InitOperations.CHECK_HERE, this::check);
+        handlers.add(InitOperations.COUNT_DATA, this::countData);
+        handlers.addAction(InitOperations.CREATE_DIRECTORY, InitHandlers::createDirectory);
+    }
+
+    private InitOutcome init(Call call) throws IOException, CommandFailed {
+        if (call.has(Common.DRY_RUN)) {
+            boolean directoryIsOption =
+                    call.has(InitOperations.DIRECTORIES)
+                            && !call.text(InitOperations.TYPED).contains("directory");
+            boolean interactive = call.has(InitOperations.TERMINAL) && !directoryIsOption;
+            return new InitDialog(creation.answers(call, interactive, Language.ENGLISH), call)
+                    .step();
+        }
+        return call.has(InitOperations.CREATED)
+                ? new StartOffer(creation.answers(call), call).finish(context)
+                : creation.create(call);
+    }
+
+    private InitVerdict verify(Call call) throws IOException, CommandFailed {
+        InitAnswers answers = creation.answers(call);
+        new UnusedOptions(answers).warn(call);
+        return answers.verify();
+    }
+
+    private InitQuestions questions(Call call) throws IOException, CommandFailed {
+        Language language = Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE));
+        InitAnswers answers = creation.answers(call, true, language);
+        new UnusedOptions(answers).warn(call);
+        var questions = new ArrayList<Question>();
+        for (Question each : answers.questions()) {
+            questions.add(answers.template().withItems(each));
+        }
+        return new InitQuestions(questions, answers.template().learned().template());
+    }
+
+    private void check(Call call) throws IOException, CommandFailed {
+        var checks = new LocalChecks(context.modules());
+        if (call.has(InitOperations.MODULE)) {
+            checks.checkName(Modules.valid(call.get(InitOperations.MODULE)));
+        }
+        if (call.has(InitOperations.IP)) {
+            checks.checkAddress(call.get(InitOperations.IP));
+        }
+        if (call.has(InitOperations.DIRECTORY)) {
+            checks.checkDirectory(
+                    call.get(InitOperations.DIRECTORY), call.has(InitOperations.MAY_BE_MISSING));
+        }
+        if (call.has(InitOperations.IMAGE)) {
+            LocalChecks.checkImages();
+        }
+        for (String service : call.text(InitOperations.SERVICES).split(",", -1)) {
+            if (!service.isBlank()) {
+                checks.checkService(service.strip());
+            }
+        }
+    }
+
+    private NodeData countData(Call call) throws IOException, CommandFailed {
+        String module = context.configured(call).name();
+        List<Path> directories = FreedDirectories.of(context.modules().active(module));
+        return new NodeData(FileCounter.count(directories, COUNT_TIMEOUT));
+    }
+
+    private static void createDirectory(Call call) throws IOException {
+        Path directory = Path.of(call.get(InitOperations.DIRECTORY));
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory);
+            call.step("made the directory " + directory);
+        }
+    }
+}

@@ -1,2 +1,0 @@
-/** Keeps the steps, output and outcome of actions, independently of their callers' connections. */
-package safekit.node.admin.job;

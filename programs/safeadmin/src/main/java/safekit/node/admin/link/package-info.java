@@ -1,6 +1,0 @@
-/**
- * The transport between the daemons of a cluster (docs/protocol/orders.md). {@link LinkListener}
- * accepts requests from other nodes, {@link NodeClient} sends requests to them, and {@link
- * NodeForwarder} relays a command with {@code -H}.
- */
-package safekit.node.admin.link;

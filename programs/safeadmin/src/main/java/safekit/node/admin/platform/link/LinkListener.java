@@ -1,0 +1,67 @@
+package safekit.node.admin.platform.link;
+
+import java.io.IOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.core.protocol.wire.ClusterKey;
+import safekit.node.cluster.Cluster;
+import safekit.node.local.Answer;
+
+/**
+ * Owns the port on which other daemons reach this one: with the cluster's key, or with an
+ * invitation code while this node is in no cluster. Thread-safe.
+ */
+public final class LinkListener implements AutoCloseable {
+    private final Answer.Handler here;
+    private boolean inCluster;
+    private @Nullable LinkServer server;
+
+    /**
+     * @param here runs a request on this node
+     */
+    public LinkListener(Answer.Handler here) {
+        this.here = here;
+    }
+
+    /** From now on this is the cluster; null when there is none. */
+    public synchronized void apply(@Nullable Cluster next) throws IOException {
+        inCluster = next != null;
+        listen(next);
+    }
+
+    /** Accepts the nodes of this cluster, also while this machine has none of its addresses. */
+    public synchronized void listen(@Nullable Cluster to) throws IOException {
+        close();
+        byte[] key = to == null ? null : to.key().bytes();
+        if (to != null && key != null) {
+            server = new LinkServer(to.config().port(), ClusterKey.of(key), here);
+        }
+    }
+
+    /**
+     * Begins to wait for a node that knows a new code, and returns the code.
+     *
+     * @param hasClusterFile whether a cluster.xml exists, even if it is not applied
+     */
+    public synchronized String invite(Duration validity, boolean hasClusterFile)
+            throws IOException, CommandFailed {
+        if (inCluster || hasClusterFile) {
+            throw new CommandFailed(Code.CONFLICT, "this node has a cluster.xml already")
+                    .advise("give this command on the node that is to come");
+        }
+        close();
+        var invitation = new Invitation(here, validity);
+        server = new LinkServer(Invitation.PORT, Invitation.key(invitation.code()), invitation);
+        return invitation.code();
+    }
+
+    @Override
+    public synchronized void close() {
+        if (server != null) {
+            server.close();
+            server = null;
+        }
+    }
+}

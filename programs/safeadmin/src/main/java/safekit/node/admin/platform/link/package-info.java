@@ -1,0 +1,6 @@
+/**
+ * The transport between the daemons of a cluster (docs/protocol/orders.md). {@link LinkListener}
+ * accepts requests from other nodes, {@link NodeClient} sends requests to them, and {@link
+ * NodeForwarder} relays a command with {@code -H}.
+ */
+package safekit.node.admin.platform.link;

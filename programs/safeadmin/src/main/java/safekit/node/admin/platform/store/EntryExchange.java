@@ -1,0 +1,244 @@
+package safekit.node.admin.platform.store;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.core.protocol.local.Refusal;
+import safekit.core.web.SharedState;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
+import safekit.node.admin.platform.store.Peers.Members;
+import safekit.node.local.Reporter;
+
+/**
+ * Brings the shared entries of this node and the other nodes into agreement. A node is contacted
+ * when it comes online and when the entries change, and again later if that fails. Thread-safe.
+ */
+final class EntryExchange implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(EntryExchange.class.getName());
+    private static final long MAX_RETRY_SECONDS = 60;
+    private static final long CLOSE_TIMEOUT_MILLIS = 3000;
+
+    private final EntryStore store;
+    private final Peers peers;
+    private final Runnable changed;
+    private final Semaphore wakeUps = new Semaphore(0);
+    private final Thread thread = Threads.unstarted("web accounts", this::run);
+
+    /** The state with which each node has last answered. */
+    private final Map<String, SharedState> known = new ConcurrentHashMap<>();
+
+    /** Nodes whose version lacks the exchange. They begin one themselves after their upgrade. */
+    private final Set<String> older = ConcurrentHashMap.newKeySet();
+
+    /** Nodes whose last answer had an earlier revision. */
+    private final Set<String> outdated = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean closed;
+
+    /**
+     * @param changed is run after entries of another node were merged
+     */
+    EntryExchange(EntryStore store, Peers peers, Runnable changed) {
+        this.store = store;
+        this.peers = peers;
+        this.changed = changed;
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    void wake() {
+        if (wakeUps.availablePermits() == 0) {
+            wakeUps.release();
+        }
+    }
+
+    void forgetNodes() {
+        known.clear();
+        older.clear();
+        outdated.clear();
+        wake();
+    }
+
+    List<String> outdatedNodes() {
+        return outdated.stream().sorted().toList();
+    }
+
+    /** Lets the accounts of an existing cluster win against those of the node that joins it. */
+    void beforeJoin() {
+        try {
+            Members members = peers.members();
+            if (!members.nodes().isEmpty()) {
+                SharedState _ = introduce(members);
+                SharedState _ = store.update(SharedState::asEstablished);
+            }
+        } catch (IOException e) {
+            // The join matters more, and safekit status reports the file.
+            LOG.log(System.Logger.Level.WARNING, "web accounts: {0}", e.getMessage());
+        }
+    }
+
+    String receive(String encoded) throws IOException, CommandFailed {
+        Members members = peers.members();
+        if (members.nodes().isEmpty()) {
+            throw new CommandFailed(Problem.Code.CONFLICT, "the cluster is not configured");
+        }
+        older.clear();
+        merge(members, EntryStore.decode(encoded));
+        return EntryStore.encode(store.state());
+    }
+
+    /** Returns the reason for each node that has not got the entries. */
+    Map<String, String> exchangeWithAll() throws IOException {
+        Members members = peers.members();
+        Map<String, String> failures = exchangeWith(members.others(), members);
+        // The first nodes lack what the later ones have answered.
+        List<String> reached =
+                members.others().stream().filter(node -> !failures.containsKey(node)).toList();
+        failures.putAll(exchangeWith(differing(reached), members));
+        return failures;
+    }
+
+    void distribute(Reporter reporter) throws IOException {
+        SharedState before = store.state();
+        Map<String, String> failures = exchangeWithAll();
+        failures.forEach(
+                (node, reason) ->
+                        reporter.warn(
+                                Refusal.UNKNOWN_OPERATION.isIn(reason)
+                                        ? "%s runs a version without the web service. It gets the web accounts and settings after its upgrade."
+                                                .formatted(node)
+                                        : "%s keeps its former web accounts and settings until it can be reached: %s"
+                                                .formatted(node, reason)));
+        if (!before.isEmpty() && !store.state().lineage().equals(before.lineage())) {
+            reporter.warn(
+                    "The web service was already set up on another node, whose accounts and settings have replaced those of this node. Run the command again.");
+        }
+    }
+
+    /** Those of these nodes that are not known to have the state of this node. */
+    private List<String> differing(List<String> nodes) throws IOException {
+        SharedState state = store.state();
+        return nodes.stream().filter(node -> !state.equals(known.get(node))).toList();
+    }
+
+    /** Returns the reason for each node with which the exchange has failed. */
+    private Map<String, String> exchangeWith(List<String> nodes, Members members)
+            throws IOException {
+        var failures = new LinkedHashMap<String, String>();
+        for (String node : nodes) {
+            String own = EntryStore.encode(introduce(members));
+            SharedState theirs;
+            try {
+                String answer = peers.exchange(node, own);
+                theirs = EntryStore.decode(answer);
+                if (EntryStore.isOutdated(answer)) {
+                    outdated.add(node);
+                } else {
+                    outdated.remove(node);
+                }
+            } catch (IOException | CommandFailed e) {
+                failures.put(node, String.valueOf(e.getMessage()));
+                continue;
+            }
+            merge(members, theirs);
+            known.put(node, theirs);
+        }
+        establishIfEverywhere(members);
+        return failures;
+    }
+
+    private SharedState introduce(Members members) throws IOException {
+        return store.update(state -> state.introducedBy(members.nodes().indexOf(members.own())));
+    }
+
+    private void merge(Members members, SharedState theirs) throws IOException {
+        boolean differs;
+        synchronized (store) {
+            SharedState _ = introduce(members);
+            differs = store.merge(theirs);
+        }
+        if (differs) {
+            wake();
+            changed.run();
+        }
+    }
+
+    private void establishIfEverywhere(Members members) throws IOException {
+        synchronized (store) {
+            SharedState state = store.state();
+            if (members.nodes().isEmpty() || state.isEmpty() || state.established()) {
+                return;
+            }
+            for (String node : members.others()) {
+                if (!known.getOrDefault(node, SharedState.EMPTY)
+                        .lineage()
+                        .equals(state.lineage())) {
+                    return;
+                }
+            }
+            SharedState _ = introduce(members);
+            SharedState _ = store.update(SharedState::asEstablished);
+        }
+        wake();
+    }
+
+    private void run() throws InterruptedException {
+        long retrySeconds = 0;
+        while (!closed) {
+            String failure = catchUp();
+            if (failure.isEmpty()) {
+                retrySeconds = 0;
+                wakeUps.acquire();
+                continue;
+            }
+            retrySeconds = Math.clamp(2 * retrySeconds, 1, MAX_RETRY_SECONDS);
+            // A few failures are normal while a node starts or stops.
+            if (retrySeconds == 16) {
+                LOG.log(System.Logger.Level.WARNING, "web accounts not shared: {0}", failure);
+            }
+            boolean _ = wakeUps.tryAcquire(retrySeconds, TimeUnit.SECONDS);
+        }
+    }
+
+    /** Contacts the online nodes that may have another state. Returns what failed, if anything. */
+    private String catchUp() {
+        try {
+            List<String> online = peers.online();
+            known.keySet().retainAll(online);
+            older.retainAll(online);
+            List<String> due =
+                    differing(online.stream().filter(node -> !older.contains(node)).toList());
+            Map<String, String> failures = exchangeWith(due, peers.members());
+            failures.forEach(
+                    (node, reason) -> {
+                        if (Refusal.UNKNOWN_OPERATION.isIn(reason)) {
+                            older.add(node);
+                        }
+                    });
+            failures.values().removeIf(reason -> Refusal.UNKNOWN_OPERATION.isIn(reason));
+            return failures.isEmpty() ? "" : failures.toString();
+        } catch (IOException e) {
+            return e.toString();
+        } catch (RuntimeException bug) {
+            LOG.log(System.Logger.Level.ERROR, "exchanging the web accounts failed", bug);
+            return bug.toString();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        wakeUps.release();
+        Interrupts.run(() -> thread.join(CLOSE_TIMEOUT_MILLIS));
+    }
+}
