@@ -1,8 +1,8 @@
 import org.jspecify.annotations.NullMarked;
 
-/** The daemon safeadmin, which runs once on each node. */
+/** The daemon safeadmin, which runs once on each node. It is open for the JSON library. */
 @NullMarked
-module safekit.node.admin {
+open module safekit.node.admin {
     // Only for the tests, which run HTTP servers.
     requires static jdk.httpserver;
     requires java.net.http;
@@ -15,17 +15,4 @@ module safekit.node.admin {
     requires safekit.replication;
     requires tools.jackson.jr.ob;
     requires unboundid.ldapsdk;
-
-    opens safekit.node.admin.backup to
-            tools.jackson.jr.ob;
-    opens safekit.node.admin.coverage to
-            tools.jackson.jr.ob;
-    opens safekit.node.admin.notification to
-            tools.jackson.jr.ob;
-    opens safekit.node.admin.drill.sandbox to
-            tools.jackson.jr.ob;
-    opens safekit.node.admin.web.account to
-            tools.jackson.jr.ob;
-    opens safekit.node.admin.platform.store to
-            tools.jackson.jr.ob;
 }

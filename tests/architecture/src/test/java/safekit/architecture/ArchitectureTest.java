@@ -95,10 +95,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void the_packages_of_safeadmin_are_used_from_above_only() {
+    void the_packages_of_the_platform_are_used_from_above_only() {
         areUsedFromAboveOnly(
                 Stream.of("", ".operation", ".table", ".supervision", ".proxy")
-                        .map("safekit.node.admin"::concat)
+                        .map("safekit.node.admin.platform"::concat)
                         .toList());
     }
 

@@ -22,11 +22,13 @@ class HandlersTest {
                 .resideInAPackage("safekit.node.admin.*..")
                 .and()
                 .resideOutsideOfPackages(
-                        "safekit.node.admin.operation",
-                        "safekit.node.admin.link",
+                        "safekit.node.admin.platform.operation",
+                        "safekit.node.admin.platform.link",
                         "safekit.node.admin.web.gateway")
-                .and() // The transports of SNMP's socket and of the collector's pipe.
-                .haveNameNotMatching(".*\\.(snmp\\.SnmpCommands.*|support\\.Main)")
+                .and() // The transports of SNMP's socket, of local steps and of the collector's
+                       // pipe.
+                .haveNameNotMatching(
+                        ".*\\.(snmp\\.SnmpCommands.*|platform\\.Daemon|support\\.Main)")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching("safekit\\.node\\.local\\.Answer|safekit\\.api\\.Printer")

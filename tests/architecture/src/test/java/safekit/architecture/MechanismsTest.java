@@ -59,7 +59,7 @@ class MechanismsTest {
                         "module.Main",
                         // They exchange messages with the collector while it runs.
                         "Collector",
-                        "SupportHandlers",
+                        "SupportFeature",
                         // An interrupt must not kill the check or resize of an image.
                         "ImageScript",
                         // Its timeout(1) must survive a cancellation, to end the agent.
@@ -85,7 +85,7 @@ class MechanismsTest {
                         "EditableFiles",
                         // Frequent writes that deliberately sync less.
                         "Collector",
-                        "SnmpExport",
+                        "SnmpFeature",
                         // safenotif makes no native calls.
                         "SpoolFiles");
     }

@@ -206,7 +206,9 @@ public final class TestNode implements AutoCloseable {
                         cleaning.run();
                     }
                 };
-        return new Daemon(home, new Daemon.Parts(launcher, proxies, cleaner, records));
+        var created = new Daemon(home, new Daemon.Parts(launcher, proxies, cleaner, records));
+        var _ = Features.addTo(created);
+        return created;
     }
 
     /**

@@ -15,11 +15,12 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.proxy.Records;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.PairFile;
 
 /** What the backup commands need to know about a module and its nodes. */
-record Mirrors(DaemonContext context) {
+record Mirrors(DaemonContext context, Records records) {
     ModuleHome home(String module) throws IOException, CommandFailed {
         return context.modules().requiredActive(module);
     }

@@ -245,7 +245,8 @@ final class Restore {
                 onReachableNodes(ControlOperations.MODULE_STOP, ModuleState.STOP, call);
             }
             handlers.runGuards(ReplicationOperations.RFS_OPEN, call); // This ends a drill.
-            new ResyncHandlers(mirrors.context()).invalidateLogs(mirrors.home(module));
+            new ResyncHandlers(mirrors.context(), mirrors.records())
+                    .invalidateLogs(mirrors.home(module));
             files(call).protect();
             if (earlier == null) {
                 files(call).keep(work);

@@ -29,10 +29,10 @@ import safekit.node.cluster.OwnNode;
 import safekit.node.setup.ActiveConfig;
 
 /** Helps to write a cluster.xml: checks a text that need not be saved, and looks at addresses. */
-public record ClusterDraftHandlers(DaemonContext context) {
+record ClusterDraftHandlers(DaemonContext context) {
     private static final String FILE = "cluster.xml";
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.add(
                 DraftOperations.VALIDATE_CLUSTER,
                 call ->

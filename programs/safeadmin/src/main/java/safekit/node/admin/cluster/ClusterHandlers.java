@@ -36,11 +36,11 @@ import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.cluster.Cluster;
 
 /** Shows and changes the cluster configuration of this node. */
-public record ClusterHandlers(DaemonContext context, LocalClusterChange change) {
+record ClusterHandlers(DaemonContext context, LocalClusterChange change) {
     /** The id under which {@code cluster config} reserves this node. */
     private static final String LOCAL_CHANGE = "";
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.addAction(ClusterOperations.CONFIG, this::config);
         handlers.addAction(ClusterOperations.DECONFIG, _ -> deconfig());
         handlers.addAction(

@@ -18,8 +18,8 @@ import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.OwnNode;
 
 /** Changes the cluster on several nodes, and adds nodes to it. */
-public record TopologyHandlers(Topology topology, ClusterCommands clusters, LinkListener listener) {
-    public void register(Handlers handlers) {
+record TopologyHandlers(Topology topology, ClusterCommands clusters, LinkListener listener) {
+    void register(Handlers handlers) {
         handlers.add(ClusterOperations.INVITE, this::invite);
         handlers.addAction(
                 ClusterOperations.JOIN,

@@ -18,9 +18,9 @@ import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.home.Home;
 
 /** Applies, checks, compares and restores the configurations of this node's modules. */
-public record ConfigHandlers(
+record ConfigHandlers(
         Home home, Configurator configurator, Installer installer, DeliveryReceiver deliveries) {
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         var modules = new Modules(home);
         var configuration = new Configuration(modules);
         var history = new History(home);

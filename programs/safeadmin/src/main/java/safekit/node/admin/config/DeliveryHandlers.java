@@ -28,8 +28,8 @@ import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 
 /** Handles {@code -E}, and the requests that it sends to each node. */
-public record DeliveryHandlers(DaemonContext context, DeliveryReceiver receiver) {
-    public void register(Handlers handlers) {
+record DeliveryHandlers(DaemonContext context, DeliveryReceiver receiver) {
+    void register(Handlers handlers) {
         handlers.add(ModuleOperations.EXPORT, this::export);
         handlers.add(DeliveryOperations.BEGIN, this::begin);
         handlers.addAction(DeliveryOperations.PART, this::receive);

@@ -25,13 +25,13 @@ import safekit.node.fencing.FenceDevice;
 import safekit.node.fencing.SecretFile;
 
 /** Prepares and tests fence devices before their configuration is applied. */
-public record FencingHandlers(DaemonContext context) {
+record FencingHandlers(DaemonContext context) {
     private static final String FILE = "userconfig.xml";
 
     /** Outside SAFE and SAFEVAR, whose files are copied into packages and snapshots. */
     private static final Path SECRETS = Path.of("/etc/fencing");
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.add(FencingOperations.AGENTS, FencingHandlers::agents);
         handlers.addAction(FencingOperations.SECRET, FencingHandlers::storeSecret);
         handlers.addAction(FencingOperations.TEST, this::test);

@@ -30,9 +30,8 @@ import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.home.ModuleHome;
 
 /** Edits and packages the files of modules, and lists templates. */
-public record FileHandlers(
-        DaemonContext context, Installer installer, DeliveryReceiver deliveries) {
-    public void register(Handlers handlers) {
+record FileHandlers(DaemonContext context, Installer installer, DeliveryReceiver deliveries) {
+    void register(Handlers handlers) {
         handlers.add(ModuleFileOperations.TEMPLATES, _ -> new Templates(context.home()).list());
         handlers.add(
                 DraftOperations.READ_TEMPLATE,

@@ -33,12 +33,11 @@ import safekit.node.cluster.Cluster;
 import safekit.node.home.ModuleHome;
 
 /** Installs, lists and removes modules, and manages their keys. */
-public record InstallHandlers(
-        DaemonContext context, Installer installer, DeliveryReceiver deliveries) {
+record InstallHandlers(DaemonContext context, Installer installer, DeliveryReceiver deliveries) {
     private static final int DEFAULT_CLUSTER_PORT = 4800;
     private static final int WEB_CONSOLE_PORT = 9010;
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.add(ModuleOperations.INSTALL, this::install);
         handlers.addAction(ModuleOperations.UNINSTALL, this::uninstall);
         handlers.addAction(

@@ -49,10 +49,10 @@ import safekit.node.store.UserSetting;
 /**
  * Checks a userconfig.xml that need not be saved, and predicts what applying it would interrupt.
  */
-public record ModuleDraftHandlers(DaemonContext context) {
+record ModuleDraftHandlers(DaemonContext context) {
     private static final String FILE = "userconfig.xml";
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.add(DraftOperations.VALIDATE_MODULE, this::validate);
         handlers.add(DraftOperations.MODULE_IMPACT, this::impact);
         handlers.add(DraftOperations.MODULE_IMPACT_HERE, this::impactOfOtherNode);

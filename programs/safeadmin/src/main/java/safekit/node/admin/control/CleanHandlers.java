@@ -9,12 +9,14 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.CleanupOperations;
-import safekit.node.admin.config.local.RunningModule;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.proxy.Records;
+import safekit.node.admin.platform.supervision.BootStarts;
 import safekit.node.admin.platform.supervision.Endings;
 import safekit.node.admin.platform.supervision.StartMark;
+import safekit.node.admin.platform.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 import safekit.node.script.Userlogs;
 import safekit.node.store.Cleanup;
@@ -25,8 +27,8 @@ import safekit.node.store.ResourceStore.Assignment;
  * Implements {@code clean} and {@code dbclean.sh}. Only the databases and the script output are
  * touched: a module never reads them to decide anything.
  */
-public record CleanHandlers(DaemonContext context) {
-    public void register(Handlers handlers) {
+record CleanHandlers(DaemonContext context, BootStarts boots, Records records) {
+    void register(Handlers handlers) {
         handlers.addAction(CleanupOperations.CLEAN, this::clean);
         handlers.addAction(CleanupOperations.DBCLEAN, this::deleteExpired);
     }
@@ -82,7 +84,7 @@ public record CleanHandlers(DaemonContext context) {
         String name = module.name();
         context.stops().requested(name);
         StartMark.of(module).clear();
-        context.boots().cancel(module);
+        boots.cancel(module);
         if (context.supervisor().isStopped(name)) {
             call.step("The module %s has no process".formatted(name));
             return;
@@ -96,15 +98,15 @@ public record CleanHandlers(DaemonContext context) {
         String name = module.name();
         // A module without a log has never run, which status must still report.
         if (Files.exists(module.log())) {
-            new Endings(context.records()).rememberShutdown(module);
+            new Endings(records).rememberShutdown(module);
             if (!Cleanup.MODULE_LOG.empty(module.log())) {
                 if (context.runs(name)) {
-                    throw RunningModule.refusal(name, "is running, and its log is corrupt");
+                    throw Supervisor.refusal(name, "is running, and its log is corrupt");
                 }
                 context.supervisor()
                         .whileStopped(name, () -> Cleanup.MODULE_LOG.replace(module.log()));
             }
-            context.records().print(name, true, "Action clean log called by " + call.author());
+            records.print(name, true, "Action clean log called by " + call.author());
         }
         new Userlogs(module).clear();
         call.step("The log of the module %s was deleted".formatted(name));

@@ -22,11 +22,11 @@ import safekit.node.admin.platform.supervision.ExclusiveWork;
 import safekit.node.home.ModuleHome;
 
 /** Shows and controls how a farm divides its clients, and sets virtual IP addresses by hand. */
-public record FarmHandlers(DaemonContext context) {
+record FarmHandlers(DaemonContext context) {
     private static final Pattern SHARE =
             Pattern.compile("(.*)_0 (\\S+)\nBitmap:(.*)\nowners=([-0-9,]+)\nshare=([0-9]+)%\n");
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.add(FarmOperations.VIP_LIST, this::list);
         handlers.addAction(FarmOperations.VIP_GROUPS, this::setGroups);
         handlers.addAction(FarmOperations.VIP_SET, this::setAddresses);

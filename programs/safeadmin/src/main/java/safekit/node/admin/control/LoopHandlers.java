@@ -15,7 +15,7 @@ import safekit.node.home.ModuleHome;
 import safekit.node.store.LoopCounterFile;
 
 /** Changes and checks a module's counter of automatic repairs, which {@code maxloop} limits. */
-public record LoopHandlers(DaemonContext context) {
+record LoopHandlers(DaemonContext context) {
     /** The names are those of the request to a module process. */
     private enum Action {
         inc,
@@ -23,7 +23,7 @@ public record LoopHandlers(DaemonContext context) {
         check
     }
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.add(ControlOperations.INCLOOP, call -> run(Action.inc, call));
         handlers.addAction(ControlOperations.RESETLOOP, call -> run(Action.reset, call));
         handlers.add(ControlOperations.CHECKLOOP, call -> run(Action.check, call));

@@ -15,12 +15,13 @@ import safekit.core.web.PrimRisk;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handler;
+import safekit.node.admin.platform.table.LocalModules;
 
 /**
  * Refuses the {@code prim} of a network client if it could lose data and the client has not
  * accepted that.
  */
-public record PrimAcceptance(DaemonContext context) implements Handler.Action {
+public record PrimAcceptance(DaemonContext context, LocalModules local) implements Handler.Action {
     @Override
     public void run(Call call) throws IOException, CommandFailed {
         if (!call.has(Common.REFUSE_DATA_LOSS)
@@ -45,7 +46,7 @@ public record PrimAcceptance(DaemonContext context) implements Handler.Action {
     }
 
     private @Nullable Condition mirror(String module) throws IOException {
-        for (Member.ConfiguredModule each : context.local().asMember("").modules()) {
+        for (Member.ConfiguredModule each : local.asMember("").modules()) {
             if (each.module().equals(module) && each.mode() == Mode.MIRROR) {
                 return each.condition();
             }

@@ -14,6 +14,7 @@ import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.proxy.Records;
 import safekit.node.admin.platform.supervision.Endings;
 import safekit.node.admin.platform.supervision.ModuleStates;
 import safekit.node.store.LogEntry;
@@ -26,7 +27,7 @@ import safekit.node.store.LogEntry;
  *
  * @param mark the last line of the module's log before it was started
  */
-record StartDecision(DaemonContext context, String module, long mark, Call call) {
+record StartDecision(DaemonContext context, Records records, String module, long mark, Call call) {
     private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration DECISION_MARGIN = Duration.ofSeconds(5);
@@ -145,9 +146,7 @@ record StartDecision(DaemonContext context, String module, long mark, Call call)
 
     private StartLog startLog() {
         return new StartLog(
-                context.records().logAfter(module, mark, true).stream()
-                        .map(LogEntry::line)
-                        .toList());
+                records.logAfter(module, mark, true).stream().map(LogEntry::line).toList());
     }
 
     /**
@@ -157,7 +156,7 @@ record StartDecision(DaemonContext context, String module, long mark, Call call)
     private CommandFailed ended(String what, StartLog log) throws IOException {
         String lastWords = log.lastWords();
         return lastWords == null
-                ? new Endings(context.records()).failure(context.modules().home(module), what)
+                ? new Endings(records).failure(context.modules().home(module), what)
                 : new CommandFailed(Code.FAILED, "the module %s %s".formatted(module, what))
                         .because(lastWords)
                         .advise("\nsafeadmin tries again until %s", "safekit stop -m " + module);

@@ -12,18 +12,20 @@ import safekit.core.base.Substate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
-import safekit.node.admin.config.local.RunningModule;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.DateArgument;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.proxy.Records;
+import safekit.node.admin.platform.supervision.BootStarts;
 import safekit.node.admin.platform.supervision.StartMark;
+import safekit.node.admin.platform.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.GenerationFile;
 
 /** Starts and restarts modules, and switches them over. */
-public record StartHandlers(DaemonContext context) {
-    public void register(Handlers handlers) {
+record StartHandlers(DaemonContext context, BootStarts boots, Records records) {
+    void register(Handlers handlers) {
         handlers.addAction(ControlOperations.START, call -> start(Command.start, call));
         handlers.addAction(ControlOperations.PRIM, this::prim);
         handlers.addAction(ControlOperations.PRIMFORCE, call -> start(Command.primforce, call));
@@ -83,11 +85,11 @@ public record StartHandlers(DaemonContext context) {
             }
         }
         context.stops().awaitEnd(name, command.name(), call);
-        new Transition(context, call).expect(DisplayState::isReady);
+        new Transition(context, records, call).expect(DisplayState::isReady);
         if (!context.runs(name)) {
             launch(module, start, call);
         } else if (start.since() != 0 || start.discard()) {
-            throw RunningModule.refusal(name, "is running");
+            throw Supervisor.refusal(name, "is running");
         } else {
             new ModuleCommands(context)
                     .send(ModuleCommands.order(command, start.fullsync(), call), call);
@@ -98,9 +100,9 @@ public record StartHandlers(DaemonContext context) {
             throws IOException, CommandFailed {
         String name = module.name();
         Command command = start.command();
-        boolean startsAtBoot = context.boots().awaits(name);
-        context.stops().await(name, command.name(), () -> context.boots().prepare(name));
-        long lastLogLine = context.records().lastLine(name);
+        boolean startsAtBoot = boots.awaits(name);
+        context.stops().await(name, command.name(), () -> boots.prepare(name));
+        long lastLogLine = records.lastLine(name);
         var order =
                 new ModuleCommand(
                         command, start.fullsync(), "called by " + call.author(), false, "");
@@ -114,7 +116,7 @@ public record StartHandlers(DaemonContext context) {
             throw refused;
         }
         StartMark.of(module).set();
-        var decision = new StartDecision(context, name, lastLogLine, call);
+        var decision = new StartDecision(context, records, name, lastLogLine, call);
         if (command == Command.start) {
             decision.awaitBegin();
             return;
@@ -128,7 +130,7 @@ public record StartHandlers(DaemonContext context) {
     }
 
     private void restart(Command command, Call call) throws IOException, CommandFailed {
-        var transition = new Transition(context, call);
+        var transition = new Transition(context, records, call);
         new ModuleCommands(context).send(ModuleCommands.order(command, false, call), call);
         transition.showOrExpect(DisplayState::isReady);
     }
@@ -138,7 +140,7 @@ public record StartHandlers(DaemonContext context) {
         boolean nosync = call.has(ControlOperations.NOSYNC);
         String module = context.configured(call).name();
         boolean wasPrimary = context.states().of(module).state().serves();
-        var transition = new Transition(context, call);
+        var transition = new Transition(context, records, call);
         new ModuleCommands(context).send(nosync ? order.withoutSync() : order, call);
         transition.showOrExpect(now -> isSwitchedOver(now, wasPrimary, nosync));
     }

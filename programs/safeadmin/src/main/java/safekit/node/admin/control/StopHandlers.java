@@ -11,6 +11,8 @@ import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.proxy.Records;
+import safekit.node.admin.platform.supervision.BootStarts;
 import safekit.node.admin.platform.supervision.Shutdown;
 import safekit.node.admin.platform.supervision.StartMark;
 import safekit.node.admin.platform.supervision.SupervisedProcess;
@@ -18,8 +20,8 @@ import safekit.node.home.ModuleHome;
 import safekit.node.order.ModuleCommandCodec;
 
 /** Stops modules on this node. */
-public record StopHandlers(DaemonContext context) {
-    public void register(Handlers handlers) {
+record StopHandlers(DaemonContext context, BootStarts boots, Records records) {
+    void register(Handlers handlers) {
         handlers.addAction(ControlOperations.STOP, this::stop);
         handlers.addAction(ControlOperations.FORCESTOP, this::forceStop);
         handlers.addAction(ControlOperations.SHUTDOWN, this::shutdown);
@@ -32,13 +34,13 @@ public record StopHandlers(DaemonContext context) {
         if (!call.isAutomatic()) {
             StartMark.of(module).clear();
         }
-        context.boots().cancel(module);
+        boots.cancel(module);
         if (context.supervisor().isStopped(name)) {
             return;
         }
         // Look it up first: it may exit at once, and another command may start the next one.
         SupervisedProcess process = context.supervisor().process(name);
-        var transition = new Transition(context, call);
+        var transition = new Transition(context, records, call);
         try {
             new ModuleCommands(context).send(ModuleCommands.order(Command.stop, false, call), call);
         } catch (IOException | CommandFailed e) {
@@ -60,7 +62,7 @@ public record StopHandlers(DaemonContext context) {
         String name = module.name();
         context.stops().requested(name);
         StartMark.of(module).clear();
-        context.boots().cancel(module);
+        boots.cancel(module);
         if (context.supervisor().isStopped(name)) {
             context.supervisor().abortCleanup(name);
             return;
@@ -89,7 +91,7 @@ public record StopHandlers(DaemonContext context) {
     }
 
     private void shutdown(Call call) throws IOException {
-        context.boots().cancelAll();
+        boots.cancelAll();
         context.modules().configured().forEach(context.stops()::requested);
         new Shutdown(context.supervisor()).stopAll(call.author(), call::warn);
     }

@@ -10,17 +10,20 @@ import safekit.api.catalog.SwitchOperations;
 import safekit.api.control.BootSettings;
 import safekit.api.control.MonitoredProcessList;
 import safekit.core.diagnostics.problem.Problem;
-import safekit.node.admin.maintenance.MaintenanceKeeper;
+import safekit.core.ha.maintenance.Reports;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.operation.TimedOptions;
+import safekit.node.admin.platform.proxy.Records;
 import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemBoard;
 import safekit.node.store.MaintenanceFiles;
 import safekit.node.store.UserSetting;
 
 /** Turns failover, checkers, process monitoring and the start at boot on and off. */
-public record SwitchHandlers(DaemonContext context) {
-    public void register(Handlers handlers) {
+record SwitchHandlers(DaemonContext context, ProblemBoard board, Records records) {
+    void register(Handlers handlers) {
         handlers.addAction(SwitchOperations.FAILOVER, this::failover);
         handlers.addAction(
                 SwitchOperations.CHECKER,
@@ -31,7 +34,7 @@ public record SwitchHandlers(DaemonContext context) {
         handlers.add(SwitchOperations.ERRD_LIST, this::listProcesses);
         handlers.addAction(SwitchOperations.BOOT, this::boot);
         handlers.add(SwitchOperations.BOOT_STATUS, this::bootStatus);
-        context.board().addSource("the switches", this::notices);
+        board.addSource("the switches", this::notices);
         new RebootGuard(context.modules()).register(handlers);
     }
 
@@ -44,8 +47,8 @@ public record SwitchHandlers(DaemonContext context) {
                 UserSetting.Change off = setting.switchedOff();
                 if (off != null) {
                     notices.add(
-                            MaintenanceKeeper.REPORTS.switchedOff(
-                                    module, name, off.author(), off.since()));
+                            new Reports(TimedOptions::date)
+                                    .switchedOff(module, name, off.author(), off.since()));
                 }
             }
         }
@@ -100,7 +103,7 @@ public record SwitchHandlers(DaemonContext context) {
         if (context.runs(module)) {
             context.askModule(call, module, setting, value);
         } else {
-            context.records().setResource(module, "usersetting." + setting, value, call.author());
+            records.setResource(module, "usersetting." + setting, value, call.author());
         }
     }
 

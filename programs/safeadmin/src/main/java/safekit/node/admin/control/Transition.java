@@ -14,6 +14,7 @@ import safekit.core.diagnostics.status.Condition;
 import safekit.linux.concurrent.Poll;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.proxy.Records;
 import safekit.node.admin.platform.supervision.Endings;
 import safekit.node.admin.platform.supervision.SupervisedProcess;
 import safekit.node.store.Dates;
@@ -36,6 +37,7 @@ final class Transition {
     private static final int LOG_LINES = 200;
 
     private final DaemonContext context;
+    private final Records records;
     private final String module;
     private final Call command;
     private final long begunMicros = Dates.nowMicros();
@@ -43,8 +45,9 @@ final class Transition {
     private String lastStep = "";
 
     /** Create it before giving the command, so that no state is missed. */
-    Transition(DaemonContext context, Call command) {
+    Transition(DaemonContext context, Records records, Call command) {
         this.context = context;
+        this.records = records;
         this.module = command.module();
         this.command = command;
     }
@@ -106,8 +109,7 @@ final class Transition {
                 return;
             }
             if (!active) {
-                throw new Endings(context.records())
-                        .failure(context.modules().home(module), "has stopped");
+                throw new Endings(records).failure(context.modules().home(module), "has stopped");
             }
             if (System.nanoTime() - since > limit(now, resync.update(now)).toNanos()) {
                 throw stuck(now);
@@ -139,7 +141,7 @@ final class Transition {
 
     /** The log also has the states that were too short to be seen. */
     private void recordLoggedStates(Call call) {
-        for (LogEntry entry : context.records().log(module, LOG_LINES, false)) {
+        for (LogEntry entry : records.log(module, LOG_LINES, false)) {
             if (entry.id() > lastLogLine
                     && entry.dateMicros() >= begunMicros
                     && entry.line().key() == Message.LOCAL_STATE.key()) {

@@ -20,18 +20,20 @@ import safekit.linux.concurrent.Poll;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.proxy.Records;
+import safekit.node.admin.platform.supervision.BootStarts;
 import safekit.node.admin.platform.supervision.Endings;
 import safekit.node.admin.platform.supervision.StartMark;
 import safekit.node.home.ModuleHome;
 
 /** Waits for a state of a module. A wait fails when the state cannot be reached any more. */
-public record WaitHandlers(DaemonContext context) {
+record WaitHandlers(DaemonContext context, BootStarts boots, Records records) {
     private static final Duration POLL = Duration.ofMillis(200);
 
     private static final DisplayState BLOCKED =
             new DisplayState(ModuleState.WAIT, Substate.NotReady);
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.add(ControlOperations.WAITSTART, this::waitStart);
         handlers.add(
                 ControlOperations.WAITSTOP,
@@ -52,7 +54,7 @@ public record WaitHandlers(DaemonContext context) {
                 call,
                 now -> {
                     if (now.state() == ModuleState.STOP && !isActive(name)) {
-                        throw new Endings(context.records())
+                        throw new Endings(records)
                                 .failure(context.modules().home(name), "does not run");
                     }
                     if (!now.equals(BLOCKED)) {
@@ -104,8 +106,7 @@ public record WaitHandlers(DaemonContext context) {
                 now -> {
                     boolean active = isActive(name);
                     if (!active && hasRun[0] && wanted != ModuleState.STOP) {
-                        throw new Endings(context.records())
-                                .failure(module, "does not run any more");
+                        throw new Endings(records).failure(module, "does not run any more");
                     }
                     hasRun[0] |= active;
                     return now.equals(target);
@@ -129,7 +130,7 @@ public record WaitHandlers(DaemonContext context) {
 
     /** Whether a process of the module runs, or will start by itself. */
     private boolean isActive(String module) {
-        return context.supervisor().running().contains(module) || context.boots().awaits(module);
+        return context.supervisor().running().contains(module) || boots.awaits(module);
     }
 
     private ReachedState await(Call call, Goal goal) throws IOException, CommandFailed {

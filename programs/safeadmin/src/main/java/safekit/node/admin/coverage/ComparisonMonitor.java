@@ -27,6 +27,7 @@ import safekit.node.admin.platform.DaemonContext;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.Systemctl;
 import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemBoard;
 
 /**
  * Compares what the applications on this node use with their standbys
@@ -46,6 +47,7 @@ public final class ComparisonMonitor {
     private static final int MAX_REMEMBERED = 50;
 
     private final DaemonContext context;
+    private final ProblemBoard board;
     private final StandbyFiles standby;
     private final Map<String, Watch> watches = new ConcurrentHashMap<>();
 
@@ -65,8 +67,9 @@ public final class ComparisonMonitor {
         String cause = "";
     }
 
-    public ComparisonMonitor(DaemonContext context) {
+    public ComparisonMonitor(DaemonContext context, ProblemBoard board) {
         this.context = context;
+        this.board = board;
         standby = new StandbyFiles(context);
     }
 
@@ -104,7 +107,7 @@ public final class ComparisonMonitor {
         } catch (IOException e) {
             problems.add(failure(e.toString()));
         }
-        context.board().replace(SUBJECT, problems);
+        board.replace(SUBJECT, problems);
     }
 
     private static Problem failure(String cause) {
@@ -205,7 +208,7 @@ public final class ComparisonMonitor {
         return Stream.concat(
                         config.replication().localPaths().stream()
                                 .flatMap(each -> Stream.of(each, Findings.realPath(each))),
-                        context.board().all().stream()
+                        board.all().stream()
                                 .filter(
                                         each ->
                                                 each.code() == ProblemCode.DATA_NOT_REPLICATED

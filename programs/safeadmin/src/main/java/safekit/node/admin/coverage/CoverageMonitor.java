@@ -31,8 +31,8 @@ import safekit.node.problem.ProblemBoard;
  * Watches what the applications on this node write (docs/manual/unreplicated-data.md). Used by the
  * board's thread only.
  */
-public final class CoverageMonitor implements ProblemBoard.Source {
-    public static final String SUBJECT = "for unreplicated data";
+final class CoverageMonitor implements ProblemBoard.Source {
+    static final String SUBJECT = "for unreplicated data";
 
     private static final Duration INTERVAL = Duration.ofSeconds(30);
     private static final Set<String> DISK_FILE_SYSTEMS =
@@ -62,7 +62,7 @@ public final class CoverageMonitor implements ProblemBoard.Source {
         }
     }
 
-    public CoverageMonitor(DaemonContext context, ComparisonMonitor comparisons) {
+    CoverageMonitor(DaemonContext context, ComparisonMonitor comparisons) {
         this.comparisons = comparisons;
         this.context = context;
     }

@@ -21,19 +21,20 @@ import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.supervision.ModuleReply;
+import safekit.node.problem.ProblemBoard;
 
 /**
  * Asks a module how the data of its two nodes differs. The answer takes time and comes in pages.
  */
-public record ComparisonHandlers(DaemonContext context) {
+record ComparisonHandlers(DaemonContext context, ProblemBoard board) {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final String VERIFY = "RFSVERIFY";
     private static final int SWITCHOVER_SECONDS = 900;
     private static final String ERROR = "Error: ";
 
-    public void register(Handlers handlers) {
-        var records = new VerificationRecords(context);
-        context.board().addSource("the comparisons of the copies", records);
+    void register(Handlers handlers) {
+        var records = new VerificationRecords(context, board);
+        board.addSource("the comparisons of the copies", records);
         handlers.add(ReplicationOperations.RFSVERIFY, call -> verify(records, call));
         handlers.addAction(
                 ReplicationOperations.VERIFIED,

@@ -15,8 +15,8 @@ import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.script.ImageScript;
 
 /** Grows an image, and deletes or recovers the files that it hides. */
-public record ImageHandlers(DaemonContext context) {
-    public void register(Handlers handlers) {
+record ImageHandlers(DaemonContext context) {
+    void register(Handlers handlers) {
         handlers.addAction(ImageOperations.GROW, this::grow);
         handlers.addAction(ImageOperations.PURGE, call -> run(call, "purge", 0));
         handlers.addAction(ImageOperations.RECOVER, call -> run(call, "recover", 0));

@@ -27,6 +27,7 @@ import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemBoard;
 import safekit.replication.quarantine.Quarantines;
 import safekit.replication.quarantine.Restorer;
 
@@ -34,16 +35,16 @@ import safekit.replication.quarantine.Restorer;
  * Manages quarantines. A quarantine holds files of this node that a resync replaced and the other
  * node never had (docs/decisions/017-quarantine.md).
  */
-public record QuarantineHandlers(DaemonContext context) {
+record QuarantineHandlers(DaemonContext context, ProblemBoard board) {
     private static final String ALL = "all";
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.add(QuarantineOperations.LIST, this::list);
         handlers.add(QuarantineOperations.SHOW, this::show);
         handlers.add(QuarantineOperations.RESTORE, this::restore);
         handlers.addAction(QuarantineOperations.ACKNOWLEDGE, this::acknowledge);
         handlers.addAction(QuarantineOperations.PURGE, this::purge);
-        context.board().addSource("the quarantines", this::problems);
+        board.addSource("the quarantines", this::problems);
     }
 
     /** What status reports about the quarantines that nobody has acknowledged. */

@@ -27,10 +27,10 @@ import safekit.node.store.GenerationFile;
 
 /**
  * Controls the write protection of replicated data, and how the next resync copies
- * (docs/generations.md, section 11). For a stopped module these handlers change the {@link
- * GenerationFile generation record}; a running module changes its own.
+ * (docs/design/resync-policies.md, section 11). For a stopped module these handlers change the
+ * {@link GenerationFile generation record}; a running module changes its own.
  */
-public record ResyncHandlers(DaemonContext context) {
+public record ResyncHandlers(DaemonContext context, Records records) {
     public void register(Handlers handlers) {
         handlers.addAction(ReplicationOperations.RFS_OPEN, this::open);
         handlers.addAction(ReplicationOperations.RFS_CLOSE, this::close);
@@ -209,7 +209,7 @@ public record ResyncHandlers(DaemonContext context) {
     private void policy(ModuleHome module, UnaryOperator<GenerationRecord> moment, String author)
             throws IOException, CommandFailed {
         SyncPolicy policy = change(module, moment).policy();
-        Records records = context.records();
+
         records.setResource(module.name(), ResyncPolicy.MODE_RESOURCE, policy.mode(), author);
         records.setResource(module.name(), ResyncPolicy.ROLE_RESOURCE, policy.role(), author);
         records.setResource(module.name(), ResyncPolicy.BACKUP_RESOURCE, policy.uidShown(), author);

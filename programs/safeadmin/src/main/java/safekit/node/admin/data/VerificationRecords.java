@@ -49,6 +49,7 @@ final class VerificationRecords implements ProblemBoard.Source {
     private static final Duration RETRY = Duration.ofHours(17);
 
     private final DaemonContext context;
+    private final ProblemBoard board;
     private final Map<String, Attempt> attempts = new HashMap<>();
 
     /**
@@ -57,8 +58,9 @@ final class VerificationRecords implements ProblemBoard.Source {
      */
     private record Attempt(Deadline retry, CompletableFuture<String> error) {}
 
-    VerificationRecords(DaemonContext context) {
+    VerificationRecords(DaemonContext context, ProblemBoard board) {
         this.context = context;
+        this.board = board;
     }
 
     void share(VerificationReport report, Call call) throws IOException, CommandFailed {
@@ -114,7 +116,7 @@ final class VerificationRecords implements ProblemBoard.Source {
                         .fixedBy(repairs);
         ProblemFile.differences(module).write(differences.isEmpty() ? List.of() : List.of(problem));
         DurableFile.write(stamp(module), "");
-        context.board().refresh();
+        board.refresh();
     }
 
     private static Path stamp(ModuleHome module) {

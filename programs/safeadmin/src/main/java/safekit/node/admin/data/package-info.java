@@ -1,2 +1,2 @@
-/** The handlers of the operations on replicated data, quarantines and virtual IP addresses. */
+/** The commands for resyncs, verification, write protection, quarantines and images. */
 package safekit.node.admin.data;

@@ -30,8 +30,11 @@ import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Json;
+import safekit.node.admin.platform.proxy.Records;
+import safekit.node.admin.platform.supervision.BootStarts;
 import safekit.node.admin.platform.supervision.SupervisedProcess;
 import safekit.node.admin.platform.supervision.Supervisor;
+import safekit.node.problem.ProblemBoard;
 import safekit.node.store.Dates;
 import safekit.node.store.LogEntry;
 
@@ -55,11 +58,22 @@ final class DrillAgent {
     private static final int MAX_QUOTED_DIFFERENCES = 3;
 
     private final DaemonContext context;
+    private final ProblemBoard board;
+    private final BootStarts boots;
+    private final Records records;
     private final DrillStore store;
     private final Set<String> coordinated = ConcurrentHashMap.newKeySet();
 
-    DrillAgent(DaemonContext context, DrillStore store) {
+    DrillAgent(
+            DaemonContext context,
+            ProblemBoard board,
+            BootStarts boots,
+            Records records,
+            DrillStore store) {
         this.context = context;
+        this.board = board;
+        this.boots = boots;
+        this.records = records;
         this.store = store;
     }
 
@@ -87,7 +101,7 @@ final class DrillAgent {
                     throw DrillPlanner.refusal(DrillRefusals.busy(module), Language.ENGLISH);
                 }
                 // Notifications are marked by DRILL_RUNNING, so it must precede the first fault.
-                context.board().refreshSoon();
+                board.refreshSoon();
             }
             case WRITE_CANARY -> Canary.write(asPrimary(call));
             case CHECK_CANARY ->
@@ -151,11 +165,11 @@ final class DrillAgent {
         DrillRecord stored = store.find(module);
         DrillView.Status status = status(module, stored);
         String node = context.cluster().required().ownNode();
-        long lastLine = context.records().lastLine(module);
+        long lastLine = records.lastLine(module);
         List<LogEntry> entries =
                 afterLine.isEmpty()
                         ? List.of()
-                        : context.records().logAfter(module, Long.parseLong(afterLine), false);
+                        : records.logAfter(module, Long.parseLong(afterLine), false);
         long now = Dates.nowMicros();
         var lines = new ArrayList<DrillView.Line>();
         for (LogEntry each : entries) {
@@ -173,12 +187,12 @@ final class DrillAgent {
                         && stored.drill().hasReached(DrillStep.KILL)
                         && victim(module).filter(each -> each.processes().isEmpty()).isPresent();
         boolean stopped =
-                !context.boots().awaits(module)
+                !boots.awaits(module)
                         && !supervisor.running().contains(module)
                         && !supervisor.isClosing();
         boolean suspended =
                 !supervisor.settings().failover(context.home().module(module))
-                        || context.board().all().stream()
+                        || board.all().stream()
                                 .filter(
                                         each ->
                                                 each.module().isEmpty()

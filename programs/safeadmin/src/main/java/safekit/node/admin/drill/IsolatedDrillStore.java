@@ -23,6 +23,7 @@ import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemBoard;
 
 /**
  * The records of isolated drills, which the node that ran a drill copies to its peer. Thread-safe.
@@ -32,6 +33,7 @@ public final class IsolatedDrillStore {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final DaemonContext context;
+    private final ProblemBoard board;
 
     /** Records that the disk has refused. They apply all the same. Guarded by this. */
     private final Map<String, IsolatedDrillRecord> unwritten = new HashMap<>();
@@ -39,8 +41,9 @@ public final class IsolatedDrillStore {
     /** What the other node has confirmed, by module. */
     private final Map<String, IsolatedDrillRecord> shared = new ConcurrentHashMap<>();
 
-    IsolatedDrillStore(DaemonContext context) {
+    IsolatedDrillStore(DaemonContext context, ProblemBoard board) {
         this.context = context;
+        this.board = board;
     }
 
     /** For status. */
@@ -96,7 +99,7 @@ public final class IsolatedDrillStore {
                     module,
                     e);
         }
-        context.board().refreshSoon();
+        board.refreshSoon();
     }
 
     /**

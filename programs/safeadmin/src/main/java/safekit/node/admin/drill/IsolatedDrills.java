@@ -54,6 +54,7 @@ import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.errd.ModuleServices;
 import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemBoard;
 import safekit.node.script.Scripts;
 import safekit.node.setup.ActiveConfig;
 import safekit.node.setup.PairFile;
@@ -68,15 +69,19 @@ final class IsolatedDrills {
     private static final Duration PREEMPTION_TIMEOUT = Duration.ofMinutes(3);
 
     private final DaemonContext context;
+    private final ProblemBoard board;
     private final DrillStore failoverDrills;
     private final IsolatedDrillStore store;
     private final AtomicReference<@Nullable IsolatedDrillRun> running = new AtomicReference<>();
 
-    IsolatedDrills(DaemonContext context, DrillStore failoverDrills) {
+    IsolatedDrills(DaemonContext context, ProblemBoard board, DrillStore failoverDrills) {
         this.context = context;
+        this.board = board;
         this.failoverDrills = failoverDrills;
-        store = new IsolatedDrillStore(context);
-        Handlers handlers = context.handlers();
+        store = new IsolatedDrillStore(context, board);
+    }
+
+    void register(Handlers handlers) {
         handlers.add(DrillOperations.SANDBOX, this::runHere);
         handlers.add(
                 DrillOperations.SAMPLE,
@@ -93,10 +98,9 @@ final class IsolatedDrills {
     }
 
     void start() {
-        context.board()
-                .addSource(
-                        "the isolated drills",
-                        new ScheduledDrills(context, store, () -> running.get() != null));
+        board.addSource(
+                "the isolated drills",
+                new ScheduledDrills(context, board, store, () -> running.get() != null));
     }
 
     DrillReport report(Call call, Language language) throws CommandFailed {

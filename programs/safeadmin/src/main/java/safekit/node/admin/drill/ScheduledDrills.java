@@ -47,6 +47,7 @@ final class ScheduledDrills implements ProblemBoard.Source {
     private static final Duration GRACE = Duration.ofHours(6);
 
     private final DaemonContext context;
+    private final ProblemBoard board;
     private final IsolatedDrillStore store;
     private final BooleanSupplier busy;
     private final Map<String, Attempt> attempts = new HashMap<>();
@@ -68,8 +69,13 @@ final class ScheduledDrills implements ProblemBoard.Source {
     /**
      * @param busy whether an isolated drill of any module runs on this node
      */
-    ScheduledDrills(DaemonContext context, IsolatedDrillStore store, BooleanSupplier busy) {
+    ScheduledDrills(
+            DaemonContext context,
+            ProblemBoard board,
+            IsolatedDrillStore store,
+            BooleanSupplier busy) {
         this.context = context;
+        this.board = board;
         this.store = store;
         this.busy = busy;
     }
@@ -166,7 +172,7 @@ final class ScheduledDrills implements ProblemBoard.Source {
 
     /** The application's packages may be half installed then. */
     private boolean isInMaintenance(String module) {
-        return context.board().all().stream()
+        return board.all().stream()
                 .filter(each -> each.module().equals(module))
                 .anyMatch(
                         each ->

@@ -25,7 +25,6 @@ import safekit.core.diagnostics.health.Fact.Topic;
 import safekit.core.diagnostics.health.SetupChecks;
 import safekit.core.diagnostics.notification.Spool;
 import safekit.core.diagnostics.status.Condition;
-import safekit.node.admin.drill.DrillStore;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.Requirements;
 import safekit.node.admin.platform.module.SetupScript;
@@ -45,13 +44,16 @@ public final class LocalFacts {
 
     private final DaemonContext context;
     private final ModuleProbe probe;
+    private final List<HealthFeature.RiskSource> risks;
     private final TimedTasks tasks = new TimedTasks();
     private final Packages packages = new Packages();
     private final ApplicationPackages application = new ApplicationPackages();
 
-    public LocalFacts(DaemonContext context, ModuleProbe probe) {
+    public LocalFacts(
+            DaemonContext context, ModuleProbe probe, List<HealthFeature.RiskSource> risks) {
         this.context = context;
         this.probe = probe;
+        this.risks = risks;
     }
 
     /**
@@ -80,7 +82,9 @@ public final class LocalFacts {
                             Files.exists(context.home().var().resolve(Spool.ENABLED))));
             facts.addAll(SetupChecks.ofExports(config, VolumeFacts.nfsExports()));
             probe.dataRisks(module).forEach(problem -> facts.add(new Fact.Risk(problem)));
-            facts.addAll(DrillStore.risks(context.home().module(module), config));
+            for (HealthFeature.RiskSource source : risks) {
+                facts.addAll(source.find(context.home().module(module), config));
+            }
         }
         Optional<Condition> after = condition(module);
         if (after.isPresent() && after.map(Condition::state).equals(before.map(Condition::state))) {

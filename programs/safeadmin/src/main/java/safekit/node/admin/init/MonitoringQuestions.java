@@ -18,7 +18,7 @@ import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.checker.HttpUrl;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.drill.IsolatedDrillRefusals;
-import safekit.node.admin.drill.sandbox.Sandbox;
+import safekit.node.admin.platform.module.Requirements;
 
 /** The optional questions for the ports and the URL to check, and for the daily isolated drill. */
 record MonitoringQuestions(InitAnswers answers) {
@@ -63,7 +63,7 @@ record MonitoringQuestions(InitAnswers answers) {
     }
 
     List<String> drillWarnings() {
-        return Sandbox.isInstalled()
+        return Requirements.hasNspawn()
                 ? List.of()
                 : List.of(answers.template().language().render(Text.phrase("init.drill.package")));
     }

@@ -1,9 +1,6 @@
 package safekit.node.admin.init;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -18,7 +15,6 @@ import safekit.api.catalog.ServiceOperations;
 import safekit.core.config.init.DirectoryProposal;
 import safekit.core.config.init.ServiceAdvice;
 import safekit.core.config.init.TcpPort;
-import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.module.ConfigEdits;
 import safekit.core.config.module.FilledTemplate;
@@ -74,7 +70,8 @@ public record ServiceChanges(DaemonContext context, Call call) {
         List<String> helpers =
                 Stream.concat(
                                 user.words(User.HELPERS).stream(),
-                                LearnedServices.helpers(services, hasOwnServer(module)).stream()
+                                LearnedServices.helpers(services, Template.hasOwnServer(module))
+                                        .stream()
                                         .filter(added::contains))
                         .toList();
         List<String> directories =
@@ -206,7 +203,8 @@ public record ServiceChanges(DaemonContext context, Call call) {
         removed.add(name);
         List<String> services =
                 user.services().stream().filter(each -> !removed.contains(each)).toList();
-        if (!user.services().contains(name) || (services.isEmpty() && !hasOwnServer(module))) {
+        if (!user.services().contains(name)
+                || (services.isEmpty() && !Template.hasOwnServer(module))) {
             throw new CommandFailed(Code.CONFLICT, name + " is the module's main service")
                     .advise(
                             "to run it without SafeKit, use %s",
@@ -245,29 +243,9 @@ public record ServiceChanges(DaemonContext context, Call call) {
                 true);
     }
 
-    /** Whether the scripts run a template's server or agents, and then any further services. */
-    public static boolean hasOwnServer(ModuleHome module) throws IOException, CommandFailed {
-        // A template that asks for the services uses its agents only for the address.
-        if (Template.parametersIn(module.current()).stream()
-                .anyMatch(each -> each.name().equals(TemplateParameter.SERVICES))) {
-            return false;
-        }
-
-        for (String action : List.of("start", "stop")) {
-            Path script = module.userBin().resolve(action + "_prim");
-            if (!Files.exists(module.userBin().resolve(action + "-services"))
-                    || !Files.exists(script)
-                    || !Files.readString(script, StandardCharsets.ISO_8859_1)
-                            .matches("(?s).*" + action + "[-_]services.*")) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     private User userOf(ModuleHome module, ModuleConfig config) throws IOException, CommandFailed {
         User user = config.user();
-        if (user == null || (user.servicesVariable().isEmpty() && !hasOwnServer(module))) {
+        if (user == null || (user.servicesVariable().isEmpty() && !Template.hasOwnServer(module))) {
             throw new CommandFailed(
                             Code.UNSUPPORTED,
                             "the scripts of %s run no list of services".formatted(call.module()))

@@ -24,9 +24,12 @@ import safekit.linux.concurrent.Poll;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.table.LocalModules;
+import safekit.node.problem.ProblemBoard;
 
 /** The commands {@code safekit node drain} and {@code resume} (docs/manual/maintenance.md). */
-public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
+record DrainHandlers(
+        DaemonContext context, ProblemBoard board, LocalModules local, MaintenanceKeeper keeper) {
     private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(15);
 
     /** What the other nodes report can be some seconds old, so a refusal is not final at once. */
@@ -34,7 +37,7 @@ public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
 
     private static final Duration POLL = Duration.ofMillis(200);
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.addAction(MaintenanceOperations.NODE_DRAIN, this::drain);
         handlers.addAction(MaintenanceOperations.NODE_RESUME, this::resume);
         handlers.guard(
@@ -45,7 +48,7 @@ public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
     }
 
     private void warnOfUnreplicatedData(Call call, Predicate<String> moves) {
-        context.board().all().stream()
+        board.all().stream()
                 .filter(
                         each ->
                                 each.code().is(ProblemCode.Trait.STAYS_BEHIND)
@@ -114,7 +117,7 @@ public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
 
     private DrainPlan plan() throws IOException {
         var all = new ArrayList<DrainPlan.Module>();
-        for (Member.ConfiguredModule each : context.local().current()) {
+        for (Member.ConfiguredModule each : local.current()) {
             Condition here = each.condition();
             if (here != null) {
                 all.add(

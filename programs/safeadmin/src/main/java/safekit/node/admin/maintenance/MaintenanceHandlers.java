@@ -26,12 +26,11 @@ import safekit.node.admin.platform.operation.TimedOptions;
 import safekit.node.home.ModuleHome;
 
 /** The commands {@code safekit maintenance} (docs/manual/maintenance.md). */
-public record MaintenanceHandlers(
-        DaemonContext context, MaintenanceKeeper keeper, CommandRuns runs) {
+record MaintenanceHandlers(DaemonContext context, MaintenanceKeeper keeper, CommandRuns runs) {
     private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration POLL = Duration.ofMillis(50);
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.addAction(MaintenanceOperations.MAINTENANCE_ON, this::on);
         handlers.addAction(MaintenanceOperations.MAINTENANCE_OFF, this::off);
         handlers.add(MaintenanceOperations.MAINTENANCE_BEGIN, this::begin);
@@ -69,7 +68,7 @@ public record MaintenanceHandlers(
         awaitOthers(module.name(), window, call);
         call.step(
                 "%s is in maintenance until %s: checkers, process monitoring and failover are off."
-                        .formatted(module.name(), MaintenanceKeeper.date(window.until())));
+                        .formatted(module.name(), TimedOptions.date(window.until())));
     }
 
     private void off(Call call) throws IOException, CommandFailed {

@@ -3,13 +3,9 @@ package safekit.node.admin.maintenance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +30,7 @@ import safekit.core.ha.maintenance.Window;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.operation.TimedOptions;
 import safekit.node.admin.platform.supervision.BootStarts;
 import safekit.node.admin.platform.supervision.ModuleStates;
 import safekit.node.admin.platform.supervision.Supervisor;
@@ -54,11 +51,8 @@ public final class MaintenanceKeeper implements AutoCloseable {
     private static final long BUSY_MILLIS = 500;
     private static final long IDLE_MILLIS = 60_000;
     private static final Duration HOLD_LIMIT = Duration.ofMinutes(5);
-    private static final DateTimeFormatter DATE =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xx", Locale.ROOT);
 
-    /** The texts for {@code safekit status}. */
-    public static final Reports REPORTS = new Reports(MaintenanceKeeper::date);
+    private static final Reports REPORTS = new Reports(TimedOptions::date);
 
     private final Modules modules;
     private final Supervisor supervisor;
@@ -89,11 +83,6 @@ public final class MaintenanceKeeper implements AutoCloseable {
         this.members = members;
         this.board = board;
         drain = new DrainMark(modules.home().var().resolve("drained"));
-    }
-
-    /** Seconds since 1970 as local time. */
-    public static String date(long seconds) {
-        return DATE.format(Instant.ofEpochSecond(seconds).atZone(ZoneId.systemDefault()));
     }
 
     /**
@@ -326,7 +315,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
                 module.name(),
                 window.isRepair()
                         ? "on for a repair"
-                        : window.on() ? "on until " + date(window.until()) : "off",
+                        : window.on() ? "on until " + TimedOptions.date(window.until()) : "off",
                 window.author());
         RunRecord run = RunRecord.read(module);
         if (run != null && run.ended()) {

@@ -31,8 +31,8 @@ import safekit.node.admin.platform.operation.Handlers;
  * module processes skip their start scripts. The primary is chosen by an ordinary start, so the
  * generation rules and the split-brain protection apply as always.
  */
-public record RepairHandlers(DaemonContext context, MaintenanceKeeper keeper) {
-    public void register(Handlers handlers) {
+record RepairHandlers(DaemonContext context, MaintenanceKeeper keeper) {
+    void register(Handlers handlers) {
         handlers.addAction(MaintenanceOperations.REPAIR, this::begin);
         handlers.addAction(MaintenanceOperations.REPAIR_NODE, this::openWindow);
         handlers.guard(ControlOperations.MODULE_START, this::end);

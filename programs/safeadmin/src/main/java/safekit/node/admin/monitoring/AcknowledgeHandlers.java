@@ -14,27 +14,27 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Severity;
 import safekit.core.diagnostics.status.Acknowledgement;
-import safekit.node.admin.maintenance.MaintenanceKeeper;
-import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.operation.TimedOptions;
+import safekit.node.home.Home;
+import safekit.node.problem.ProblemBoard;
 import safekit.node.problem.ProblemFile;
 import safekit.node.store.Dates;
 
 /** {@code safekit acknowledge} and {@code unacknowledge} (docs/manual/status.md). */
-public record AcknowledgeHandlers(DaemonContext context, StatusHandlers status) {
+record AcknowledgeHandlers(Home home, ProblemBoard board, StatusHandlers status) {
     /** They share the space for problems in each message to the other nodes. */
     private static final int MAX_ACKNOWLEDGEMENTS = 10;
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.addAction(MonitoringOperations.ACKNOWLEDGE, this::acknowledge);
         handlers.addAction(MonitoringOperations.UNACKNOWLEDGE, this::withdraw);
-        context.board().addSource("the acknowledgements", this::current);
+        board.addSource("the acknowledgements", this::current);
     }
 
     private ProblemFile file() {
-        return new ProblemFile(context.home().var().resolve("acknowledgements"));
+        return new ProblemFile(home.var().resolve("acknowledgements"));
     }
 
     private List<Problem> current() throws IOException {
@@ -49,7 +49,7 @@ public record AcknowledgeHandlers(DaemonContext context, StatusHandlers status) 
                 Dates.now().getEpochSecond()
                         + TimedOptions.seconds(call.get(MonitoringOperations.EXPIRY));
         String reason = TimedOptions.reason(call.get(MonitoringOperations.REASON));
-        String time = MaintenanceKeeper.date(until);
+        String time = TimedOptions.date(until);
         List<Problem> warnings = warnings(call);
         var notices = new ArrayList<>(current());
         for (Problem warning : warnings) {
@@ -116,7 +116,7 @@ public record AcknowledgeHandlers(DaemonContext context, StatusHandlers status) 
 
     private void store(List<Problem> notices) throws IOException {
         file().write(notices);
-        context.board().refresh();
+        board.refresh();
     }
 
     private static ProblemCode code(Call call) throws CommandFailed {

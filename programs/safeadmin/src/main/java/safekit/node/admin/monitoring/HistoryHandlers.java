@@ -38,10 +38,10 @@ import safekit.node.store.ResourceStore;
  * Handles the operations that page through a module's log and resources. Each reads one entry more
  * than requested, to learn whether another page exists.
  */
-public record HistoryHandlers(Modules modules) {
+record HistoryHandlers(Modules modules) {
     static final int MAX_SCRIPT_BYTES = 128 * 1024;
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.add(EventOperations.LOG_HISTORY, this::log);
         handlers.add(EventOperations.RESOURCE_HISTORY, this::resource);
         handlers.add(

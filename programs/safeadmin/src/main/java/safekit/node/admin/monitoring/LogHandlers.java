@@ -26,6 +26,7 @@ import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.DateArgument;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.proxy.Records;
 import safekit.node.home.ModuleHome;
 import safekit.node.script.ApplicationLog;
 import safekit.node.script.Scripts;
@@ -38,7 +39,7 @@ import safekit.node.store.ModuleLog;
  * Reads module logs and the command log, and writes to module logs. Reading needs only this node's
  * files, so it works for a stopped module too.
  */
-public record LogHandlers(DaemonContext context) {
+public record LogHandlers(DaemonContext context, Records records) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final long MICROS_PER_SECOND = 1_000_000;
 
@@ -79,7 +80,7 @@ public record LogHandlers(DaemonContext context) {
     private void follow(Call call, Consumer<LogMessage> messages)
             throws IOException, CommandFailed {
         String module = context.installed(call).name();
-        long lastId = context.records().lastLine(module);
+        long lastId = records.lastLine(module);
         List<LogEntry> entries = lastEntries(module, call);
         while (!call.isAbandoned()) {
             for (LogEntry entry : entries) {
@@ -87,9 +88,7 @@ public record LogHandlers(DaemonContext context) {
                 lastId = entry.id();
             }
             Poll.pause(POLL_INTERVAL);
-            entries =
-                    context.records()
-                            .logAfter(module, lastId, call.has(MonitoringOperations.ALL_LEVELS));
+            entries = records.logAfter(module, lastId, call.has(MonitoringOperations.ALL_LEVELS));
         }
     }
 
@@ -99,13 +98,12 @@ public record LogHandlers(DaemonContext context) {
             call.warn("The messages are in English: no catalogue for '%s'".formatted(language));
         }
         int count = call.get(MonitoringOperations.COUNT);
-        return context.records().log(module, count, call.has(MonitoringOperations.ALL_LEVELS));
+        return records.log(module, count, call.has(MonitoringOperations.ALL_LEVELS));
     }
 
     private CommandHistory commandLog(Call call) throws IOException {
         var entries = new ArrayList<CommandHistory.Entry>();
-        for (CommandLog.Entry each :
-                context.records().commandLog(call.get(MonitoringOperations.COUNT))) {
+        for (CommandLog.Entry each : records.commandLog(call.get(MonitoringOperations.COUNT))) {
             CommandLogLine line = each.line();
             entries.add(
                     new CommandHistory.Entry(
@@ -142,7 +140,7 @@ public record LogHandlers(DaemonContext context) {
                 at == null
                         ? Long.MAX_VALUE
                         : (DateArgument.parse(at, ZoneId.systemDefault()) + 1) * MICROS_PER_SECOND;
-        ModuleLog.Transition found = context.records().transition(name, before);
+        ModuleLog.Transition found = records.transition(name, before);
         if (found.state() == 0) {
             ModuleLog.requireReadable(module.log());
             throw new CommandFailed(
@@ -212,7 +210,7 @@ public record LogHandlers(DaemonContext context) {
         if (context.runs(module)) {
             context.askModule(call, module, event ? "printe" : "printi", text);
         } else {
-            context.records().print(module, event, text);
+            records.print(module, event, text);
         }
     }
 }

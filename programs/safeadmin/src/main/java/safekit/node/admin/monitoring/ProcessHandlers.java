@@ -33,14 +33,14 @@ import safekit.node.home.Home;
  * Lists and ends processes of this machine, selected by name and arguments. It never ends
  * safeadmin, module processes, or the caller and its ancestors.
  */
-public record ProcessHandlers(Home home) {
+record ProcessHandlers(Home home) {
     private static final String ALL = "all";
 
     /** The main classes of safeadmin and of module processes. */
     private static final Set<String> OWN =
             Set.of("safekit.node.admin.Main", "safekit.node.module.Main");
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.add(MonitoringOperations.USAGE, _ -> usage());
         handlers.add(ProcessOperations.KILL, ProcessHandlers::kill);
         handlers.add(

@@ -27,7 +27,7 @@ import safekit.node.home.ModuleHome;
 import safekit.node.script.ScriptServices;
 
 /** Lists and restarts the single services of a module on this node. */
-public record ServiceHandlers(DaemonContext context) {
+record ServiceHandlers(DaemonContext context) {
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(30);
 
@@ -36,7 +36,7 @@ public record ServiceHandlers(DaemonContext context) {
      */
     private static final String STARTED = "MESSAGE_ID=39f53479d3a045ac8e11786248231fbf";
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.add(ServiceOperations.LIST, this::list);
         handlers.addAction(ServiceOperations.RESTART, this::restart);
     }

@@ -26,8 +26,8 @@ import safekit.node.home.ModuleHome;
 import safekit.node.setup.ModuleKey;
 
 /** Shows module states, and shows and sets resources. */
-public record StateHandlers(DaemonContext context, SharedStates sharedStates) {
-    public void register(Handlers handlers) {
+record StateHandlers(DaemonContext context, Records records, SharedStates sharedStates) {
+    void register(Handlers handlers) {
         handlers.add(MonitoringOperations.STATE, this::state);
         handlers.add(MonitoringOperations.GET, this::get);
         handlers.addAction(MonitoringOperations.SET, this::set);
@@ -109,7 +109,7 @@ public record StateHandlers(DaemonContext context, SharedStates sharedStates) {
         }
         Map<String, StateReport.Resource> all = new LinkedHashMap<>();
         current.forEach((name, value) -> all.put(name, StateReport.Resource.of(name, value, null)));
-        for (Records.Resource each : context.records().resources(module.name())) {
+        for (Records.Resource each : records.resources(module.name())) {
             String value = current.getOrDefault(each.name(), each.value());
             all.put(
                     each.name(),
@@ -154,14 +154,14 @@ public record StateHandlers(DaemonContext context, SharedStates sharedStates) {
             context.askModule(call, name, "set", resource, value, call.author(), logging(call));
         } else if (ResourceLimit.admits(assigned(name), resource)) {
             call.warnIgnored("while the module is stopped", MonitoringOperations.ALWAYS_LOG);
-            context.records().setResource(name, resource, value, call.author());
+            records.setResource(name, resource, value, call.author());
         } else {
             throw new CommandFailed(Code.CONFLICT, ResourceLimit.refusal(name));
         }
     }
 
     private List<String> assigned(String module) {
-        return context.records().resources(module).stream().map(Records.Resource::name).toList();
+        return records.resources(module).stream().map(Records.Resource::name).toList();
     }
 
     /** Whether the module process is to log the assignment, in the words of its protocol. */

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -21,8 +20,6 @@ import safekit.api.catalog.SuggestedCommands;
 import safekit.api.monitoring.ClusterStatus;
 import safekit.api.monitoring.FailoverEstimate;
 import safekit.api.monitoring.NodeStatus;
-import safekit.api.monitoring.PassedDrill;
-import safekit.api.monitoring.StandbyStart;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Heart;
 import safekit.core.diagnostics.problem.Language;
@@ -38,16 +35,16 @@ import safekit.core.ha.farm.MemberTable;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.process.Program;
-import safekit.node.admin.drill.DrillStore;
-import safekit.node.admin.drill.IsolatedDrillStore;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.table.LocalModules;
 import safekit.node.cluster.Cluster;
 import safekit.node.errd.Systemctl;
 import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemBoard;
 import safekit.node.script.Scripts;
 import safekit.node.store.Dates;
 
@@ -59,38 +56,49 @@ public final class StatusHandlers {
     private static final Duration DATING_INTERVAL = Duration.ofSeconds(15);
 
     private final DaemonContext context;
+    private final ProblemBoard board;
+    private final LocalModules local;
     private final CurrentMembers current;
+    private final List<Detail> details = new ArrayList<>();
     private volatile Deadline nextDating = Deadline.after(DATING_INTERVAL);
 
     /** The open problems, with the time since which each has been seen. Guarded by this. */
     private List<Problem> open = List.of();
 
-    public StatusHandlers(DaemonContext context) {
+    /** Lets another feature add to the status of these modules. */
+    public interface Detail {
+        ClusterStatus addTo(ClusterStatus status, List<ModuleHome> modules) throws IOException;
+    }
+
+    public StatusHandlers(DaemonContext context, ProblemBoard board, LocalModules local) {
         this.context = context;
+        this.board = board;
+        this.local = local;
         current = new CurrentMembers(context.client());
+    }
+
+    public void addDetail(Detail detail) {
+        details.add(detail);
     }
 
     public void register(Handlers handlers) {
         handlers.add(MonitoringOperations.STATUS, this::describe);
         handlers.add(
                 MonitoringOperations.STATUS_NODE,
-                _ -> new NodeStatus(MemberText.print(context.local().asMember(""))));
+                _ -> new NodeStatus(MemberText.print(local.asMember(""))));
         handlers.add(MonitoringOperations.STATUS_FAILOVER, this::estimateFailover);
-        context.board().addSource("the status", this::dateProblems);
+        board.addSource("the status", this::dateProblems);
     }
 
     private ClusterStatus describe(Call call) throws IOException, CommandFailed {
         Verdict verdict = status(call);
         Language language = Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE));
         long now = Dates.now().getEpochSecond();
-        var passed = new ArrayList<PassedDrill>();
-        var starts = new ArrayList<StandbyStart>();
+        var shown = new ArrayList<ModuleHome>();
         var addresses = new TreeMap<String, List<String>>();
         for (String name : context.modules().configured()) {
             if (!call.has(Common.MODULE) || name.equals(call.module())) {
-                ModuleHome module = context.home().module(name);
-                Optional.ofNullable(DrillStore.lastPass(module)).ifPresent(passed::add);
-                IsolatedDrillStore.lastPass(module).ifPresent(starts::add);
+                shown.add(context.home().module(name));
                 ModuleConfig config = context.modules().readable(name);
                 if (config != null && !config.virtualAddresses().isEmpty()) {
                     addresses.put(
@@ -101,17 +109,18 @@ public final class StatusHandlers {
                 }
             }
         }
-        return ClusterStatus.of(verdict, SuggestedCommands::parse, language, now)
-                .withDrills(passed, starts)
-                .withApplications(
-                        addresses,
-                        Systemctl.SYSTEM.isBooted()
-                                ? askServingNode(call, verdict, ServiceOperations.LIST)
-                                : null,
-                        verdict.modules().stream().anyMatch(verdict::canFailOver)
-                                ? askServingNode(
-                                        call, verdict, MonitoringOperations.STATUS_FAILOVER)
-                                : null);
+        ClusterStatus status = ClusterStatus.of(verdict, SuggestedCommands::parse, language, now);
+        for (Detail detail : details) {
+            status = detail.addTo(status, shown);
+        }
+        return status.withApplications(
+                addresses,
+                Systemctl.SYSTEM.isBooted()
+                        ? askServingNode(call, verdict, ServiceOperations.LIST)
+                        : null,
+                verdict.modules().stream().anyMatch(verdict::canFailOver)
+                        ? askServingNode(call, verdict, MonitoringOperations.STATUS_FAILOVER)
+                        : null);
     }
 
     private FailoverEstimate estimateFailover(Call call) throws IOException, CommandFailed {
@@ -176,7 +185,7 @@ public final class StatusHandlers {
             return date(context.cluster().statusWithoutCluster());
         }
         var checked = new TreeMap<String, Member>();
-        checked.put(applied.ownNode(), context.local().asMember(applied.ownNode()));
+        checked.put(applied.ownNode(), local.asMember(applied.ownNode()));
         Verdict report = limited(report(applied, checked), module);
         var others = new ArrayList<>(applied.config().nodes());
         others.remove(applied.ownNode());
@@ -203,7 +212,7 @@ public final class StatusHandlers {
 
     /** The status from what safeadmin has already received, so nothing that hangs delays it. */
     public Verdict lastKnown() throws IOException, CommandFailed {
-        return lastKnown(context.local().asMember("", context.settings().publisher().conditions()));
+        return lastKnown(local.asMember("", context.settings().publisher().conditions()));
     }
 
     /** Keeps the dates of the problems current while nobody asks for the status. */

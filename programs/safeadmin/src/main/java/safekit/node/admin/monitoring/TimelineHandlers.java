@@ -39,10 +39,10 @@ import safekit.node.store.ModuleLog;
 import safekit.node.store.ResourceStore;
 
 /** Merges the past states of a module from all its nodes. A node that fails is only reported. */
-public record TimelineHandlers(DaemonContext context) {
+record TimelineHandlers(DaemonContext context) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.add(EventOperations.TIMELINE, this::allNodes);
         handlers.add(EventOperations.NODE_TIMELINE, this::thisNode);
     }

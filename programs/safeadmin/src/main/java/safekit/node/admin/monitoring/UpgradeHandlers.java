@@ -23,6 +23,8 @@ import safekit.linux.process.Program;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.supervision.BootStarts;
+import safekit.node.admin.platform.table.LocalModules;
 import safekit.node.cluster.OwnNode;
 import safekit.node.home.ProductVersion;
 import safekit.node.systemd.ServiceManager;
@@ -31,11 +33,11 @@ import safekit.node.systemd.ServiceManager;
  * Reports versions, and does this node's part of {@code safekit upgrade}, which the command line
  * directs. After its restart, safeadmin runs the installed version.
  */
-public record UpgradeHandlers(DaemonContext context) {
+record UpgradeHandlers(DaemonContext context, BootStarts boots, LocalModules local) {
     private static final String LICENSE = "Apache License 2.0";
     private static final String PRETTY_NAME = "PRETTY_NAME=";
 
-    public void register(Handlers handlers) {
+    void register(Handlers handlers) {
         handlers.add(UpgradeOperations.UPGRADE_NODE, _ -> new UpgradeStatus(report()));
         handlers.addAction(UpgradeOperations.UPGRADE_RESTART, this::restart);
         handlers.add(MonitoringOperations.LEVEL, this::level);
@@ -43,10 +45,10 @@ public record UpgradeHandlers(DaemonContext context) {
 
     private NodeReport report() throws IOException {
         var known = new ArrayList<NodeReport.Module>();
-        for (Member.ConfiguredModule each : context.local().current()) {
+        for (Member.ConfiguredModule each : local.current()) {
             Condition condition = each.condition();
             if (condition != null) {
-                boolean pending = context.boots().awaits(each.module());
+                boolean pending = boots.awaits(each.module());
                 known.add(new NodeReport.Module(each.module(), each.mode(), condition, pending));
             }
         }

@@ -27,6 +27,7 @@ import safekit.core.ha.failover.WhatIf;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.proxy.Records;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.LoopCounterFile;
 
@@ -34,8 +35,8 @@ import safekit.node.store.LoopCounterFile;
  * Shows which failover rule would act if resources had other values, and what would follow. The
  * module itself is not involved.
  */
-public record WhatIfHandlers(DaemonContext context) {
-    public void register(Handlers handlers) {
+record WhatIfHandlers(DaemonContext context, Records records) {
+    void register(Handlers handlers) {
         handlers.add(MonitoringOperations.WHATIF, this::whatIf);
     }
 
@@ -55,9 +56,7 @@ public record WhatIfHandlers(DaemonContext context) {
         }
         assumed.putAll(remote);
         Map<String, String> known = new TreeMap<>();
-        context.records()
-                .resources(home.name())
-                .forEach(each -> known.put(each.name(), each.value()));
+        records.resources(home.name()).forEach(each -> known.put(each.name(), each.value()));
         assumed.forEach(
                 (name, value) ->
                         AssignmentRules.warnIfDoubtful(

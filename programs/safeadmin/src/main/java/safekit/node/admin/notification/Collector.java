@@ -57,7 +57,7 @@ final class Collector implements AutoCloseable {
 
     private final Home home;
     private final SenderService service;
-    private final Notifications.StatusSource status;
+    private final NotificationFeature.StatusSource status;
     private final Supplier<@Nullable String> console;
     private final PeriodicTask task = new PeriodicTask("notifications", TICK, this::run);
     private final Deadline startup = Deadline.after(STARTUP);
@@ -81,7 +81,7 @@ final class Collector implements AutoCloseable {
     Collector(
             Home home,
             SenderService service,
-            Notifications.StatusSource status,
+            NotificationFeature.StatusSource status,
             Supplier<@Nullable String> console) {
         this.console = console;
         this.home = home;

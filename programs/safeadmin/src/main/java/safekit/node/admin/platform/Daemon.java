@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -23,30 +24,8 @@ import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.concurrent.Threads;
-import safekit.node.admin.HandlerSetup;
-import safekit.node.admin.arbiter.Buckets;
-import safekit.node.admin.backup.BackupHandlers;
-import safekit.node.admin.cluster.Topology;
-import safekit.node.admin.config.delivery.DeliveryReceiver;
-import safekit.node.admin.config.delivery.MissedConfigurations;
-import safekit.node.admin.config.local.Configuration;
-import safekit.node.admin.config.local.Configurator;
-import safekit.node.admin.config.local.InstallLock;
-import safekit.node.admin.config.local.UnfencedStorage;
-import safekit.node.admin.coverage.ComparisonMonitor;
-import safekit.node.admin.coverage.CoverageMonitor;
-import safekit.node.admin.drill.DrillHandlers;
-import safekit.node.admin.health.BypassMonitor;
-import safekit.node.admin.health.HealthChecker;
-import safekit.node.admin.health.HealthHandlers;
-import safekit.node.admin.health.HealthMonitor;
-import safekit.node.admin.health.LocalFacts;
-import safekit.node.admin.health.ModuleProbe;
-import safekit.node.admin.maintenance.MaintenanceKeeper;
-import safekit.node.admin.metrics.MetricsHandlers;
-import safekit.node.admin.monitoring.StatusHandlers;
-import safekit.node.admin.notification.Notifications;
 import safekit.node.admin.platform.event.EventBus;
+import safekit.node.admin.platform.event.EventHandlers;
 import safekit.node.admin.platform.event.ModuleEvents;
 import safekit.node.admin.platform.event.PeerNodes;
 import safekit.node.admin.platform.job.Jobs;
@@ -62,6 +41,8 @@ import safekit.node.admin.platform.operation.JobHandlers;
 import safekit.node.admin.platform.proxy.Cleaner;
 import safekit.node.admin.platform.proxy.HeartbeatProxies;
 import safekit.node.admin.platform.proxy.Records;
+import safekit.node.admin.platform.store.Peers;
+import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.admin.platform.supervision.BootMark;
 import safekit.node.admin.platform.supervision.BootStarts;
 import safekit.node.admin.platform.supervision.Endings;
@@ -76,11 +57,7 @@ import safekit.node.admin.platform.table.KnownNodes;
 import safekit.node.admin.platform.table.LocalModules;
 import safekit.node.admin.platform.table.MirrorPairs;
 import safekit.node.admin.platform.table.ModuleConditions;
-import safekit.node.admin.snmp.SnmpExport;
-import safekit.node.admin.watchdog.Watchdogs;
-import safekit.node.admin.web.WebParts;
 import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterChecks;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterFiles;
 import safekit.node.cluster.ClusterMembers;
@@ -93,53 +70,38 @@ import safekit.node.problem.ProblemBoard;
 import safekit.node.setup.ModuleKey;
 import safekit.node.store.Incarnations;
 import safekit.node.web.ModuleStateProvider;
-import safekit.node.web.WebRoute;
 
-/** Connects all parts of safeadmin, for one installation. */
+/** Connects the services of the platform, and takes the features through their life cycle. */
 public final class Daemon implements ModuleStateProvider, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Daemon.class.getName());
 
+    // The services that the list of features hands out.
+    public final DaemonContext context;
+    public final ProblemBoard board = new ProblemBoard();
+    public final EventBus events = new EventBus();
+    public final BootStarts bootStarts;
+    public final Dispatcher dispatcher;
+    public final LinkListener listener;
+    public final LocalModules local;
+    public final MirrorPairs pairs;
+    public final Records records;
+    public final SharedEntries store;
+
+    private final List<Feature> features = new CopyOnWriteArrayList<>();
+    private final Handlers handlers = new Handlers();
     private final Home home;
     private final Modules modules;
     private final Supervisor supervisor;
+    private final ModuleStates states;
     private final ClusterCommands cluster;
     private final ClusterMembers members;
-    private final MirrorPairs pairs;
-    private final ModuleStates states;
+    private final ModuleEvents moduleEvents;
+    private final PeerNodes peerEvents;
+    private final VolumeWatch volumes;
+    private final ScheduledExecutorService later = Threads.scheduler("boot");
 
     /** Whether the module processes that an earlier safeadmin left are known. */
     private volatile boolean adopted;
-
-    private final NodeClient client;
-    private final DaemonContext context;
-    private final Configurator configurator;
-    private final DeliveryReceiver receiver;
-    private final MissedConfigurations missed;
-    private final Handlers handlers = new Handlers();
-    private final Dispatcher dispatcher;
-
-    private final LinkListener listener;
-    private final Topology topology;
-    private final ModuleConditions conditions;
-    private final ProblemBoard problems = new ProblemBoard();
-    private final MaintenanceKeeper maintenance;
-    private final ModuleProbe probe;
-    private final HealthMonitor health;
-    private final EventBus events = new EventBus();
-    private final ModuleEvents moduleEvents;
-    private final PeerNodes peerEvents;
-    private final WebParts web;
-    private final SnmpExport snmp;
-    private final StatusHandlers status;
-    private final Notifications notifications;
-    private final BootMark bootMark;
-    private final BootStarts bootStarts;
-    private final VolumeWatch volumes;
-    private final Watchdogs watchdogs;
-    private final DrillHandlers drills;
-    private final Buckets buckets;
-    private final BackupHandlers backups;
-    private final ScheduledExecutorService later = Threads.scheduler("boot");
 
     /**
      * The parts that tests replace.
@@ -178,7 +140,7 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
     /** Starts nothing before {@link #open}. */
     public Daemon(Home home, Parts parts) {
         this.home = home;
-        Records records = parts.records();
+        records = parts.records();
         HeartbeatProxies proxies = parts.proxies();
         modules = new Modules(home);
         supervisor =
@@ -195,74 +157,49 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
         peerEvents = new PeerNodes(events, connector, members::others, members::unreachable);
         cluster = new ClusterCommands(new ClusterFiles(home.cluster()), this::clusterChanged);
         pairs = new MirrorPairs(modules, cluster, members, this::pairsChanged);
-        maintenance = new MaintenanceKeeper(modules, supervisor, members, problems);
-        client = new NodeClient(home, cluster, this::answerHere);
+        var client = new NodeClient(home, cluster, this::answerHere);
         var jobs = new Jobs(events::publish);
         var forwarder = new NodeForwarder(client);
-        dispatcher = new Dispatcher(handlers, jobs, forwarder, records, problems::refreshSoon);
+        dispatcher = new Dispatcher(handlers, jobs, forwarder, records, board::refreshSoon);
         var endings = new Endings(records);
-        conditions =
+        var conditions =
                 new ModuleConditions(
-                        modules, publisher, members::publishConditions, endings, problems);
-        problems.setListener(conditions::publish);
+                        modules, publisher, members::publishConditions, endings, board);
+        board.setListener(conditions::publish);
         publisher.setListeners(members::viewFor, conditions::moduleChanged);
         states = new ModuleStates(supervisor);
-        bootMark = new BootMark(home.var().resolve("safeadmin.boot"));
+
         bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart);
 
-        context = context(records);
-        web = new WebParts(context, dispatcher, events);
-        buckets = new Buckets(home, web.entries());
-        var lock = new InstallLock();
-        configurator = new Configurator(context, lock);
-        receiver = new DeliveryReceiver(context, configurator);
-        missed = new MissedConfigurations(client, members, receiver);
-        backups = new BackupHandlers(context, web.entries());
+        local = new LocalModules(modules, conditions, supervisor.calls());
         listener = new LinkListener(this::answerHere);
-        topology = new Topology(context);
         volumes = new VolumeWatch(modules, supervisor, bootStarts, proxies);
-        probe = new ModuleProbe(supervisor.calls(), conditions, supervisor.settings());
-        health = new HealthMonitor(context, probe);
-        snmp = new SnmpExport(home, events, publisher, dispatcher);
-        status = new StatusHandlers(context);
-        notifications =
-                new Notifications(
-                        context, web.entries(), status::lastKnown, web.settings()::consoleUrl);
-        watchdogs = new Watchdogs(modules, supervisor::wanted, problems);
-        drills = new DrillHandlers(context);
+        store = new SharedEntries(home, new Peers.Linked(cluster, members, client));
+        var nodes = new KnownNodes(modulesDirectory(), cluster, members, this::ownTable);
+        var stops = new Stops(supervisor, states);
+        context =
+                new DaemonContext(
+                        home,
+                        modules,
+                        cluster,
+                        members,
+                        supervisor,
+                        states,
+                        stops,
+                        nodes,
+                        client,
+                        handlers);
 
-        var setup = new HandlerSetup(context, handlers);
-        setup.configuration(lock, configurator, receiver);
-        setup.monitoring(status, events, web);
-        setup.control(maintenance);
-        setup.data();
-        setup.cluster(topology, listener, buckets);
-        var facts = new LocalFacts(context, probe);
-        new HealthHandlers(modules, facts, new HealthChecker(context)).register(handlers);
-        new MetricsHandlers(context, status, events, health, maintenance.drain())
-                .register(handlers);
+        store.register(handlers);
+        new EventHandlers(events, modules).register(handlers);
         new JobHandlers(jobs).register(handlers);
-        handlers.requireComplete();
     }
 
-    private DaemonContext context(Records records) {
-        return new DaemonContext(
-                home,
-                modules,
-                cluster,
-                members,
-                supervisor,
-                states,
-                new Stops(supervisor, states),
-                bootStarts,
-                records,
-                new KnownNodes(modulesDirectory(), cluster, members, this::own),
-                new LocalModules(modules, conditions, supervisor.calls()),
-                client,
-                handlers,
-                problems,
-                pairs,
-                this::publish);
+    /** Call this before {@link #open}. */
+    public <F extends Feature> F add(F feature) {
+        feature.register(handlers);
+        features.add(feature);
+        return feature;
     }
 
     private Path modulesDirectory() {
@@ -274,41 +211,31 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
      * to answer commands.
      */
     public LocalServer open() throws IOException {
+        handlers.requireComplete();
         Files.createDirectories(home.cluster());
         Housekeeping.restrictFiles(home, modules);
-        configurator.recover();
-        receiver.recover();
-        drills.load();
-        boolean _ = maintenance.reconcile();
+        for (Feature feature : features) {
+            feature.recover();
+        }
         loadCluster(true);
+        var bootMark = new BootMark(home.var().resolve("safeadmin.boot"));
         boolean boot = bootMark.isNewBoot();
         supervisor.adopt(boot);
         adopted = true;
-        watchdogs.start();
+
         peerEvents.start();
         moduleEvents.adoptionDone();
         publish();
         bootStarts.findPending(boot, bootMark.exists());
-        maintenance.start(bootStarts, boot);
+        for (Feature feature : features) {
+            feature.modulesAdopted(boot);
+        }
         bootMark.set();
         bootStarts.begin();
-        problems.addSource("the data volumes", volumes);
-        problems.addSource(
-                "the host names", () -> ClusterChecks.unresolvedNames(cluster.current()));
-        topology.recover();
-        health.register(problems);
-        var bypasses = new BypassMonitor(context, probe);
-        problems.addSource("for writes that bypass replication", bypasses);
-        problems.addSource("for shared storage", new UnfencedStorage(modules)::problems);
-        var comparisons = new ComparisonMonitor(context);
-        problems.addSource(CoverageMonitor.SUBJECT, new CoverageMonitor(context, comparisons));
-        comparisons.start();
-        drills.start();
-        snmp.start(status::lastKnown);
-        web.start(problems);
-        notifications.start(problems);
-        buckets.start(problems);
-        backups.start(problems);
+        board.addSource("the data volumes", volumes);
+        board.addSource("the command log", records::problems);
+        store.start();
+        features.forEach(Feature::start);
         return LocalServer.open(home.controlSocket(), dispatcher.entry(Caller.Origin.LOCAL));
     }
 
@@ -339,10 +266,6 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
         return modules.configured().contains(module) ? states.publicState(module) : null;
     }
 
-    public WebRoute webRoute() {
-        return web.route();
-    }
-
     /**
      * Reads the cluster that was applied. While this machine lacks the address that cluster.xml
      * gives it, the cluster is read again each second.
@@ -358,7 +281,7 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
                         System.Logger.Level.ERROR,
                         "the cluster is not used yet: {0}",
                         e.sentence());
-                web.entries().clusterWaiting(cluster.waiting());
+                store.clusterWaiting(cluster.waiting());
                 listener.listen(cluster.waiting());
             }
             Future<?> _ = later.schedule(this::loadLater, 1, TimeUnit.SECONDS);
@@ -379,7 +302,7 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
      * starts them again.
      */
     public void shutdown(Consumer<String> sink) {
-        watchdogs.close();
+        features.forEach(Feature::beforeShutdown);
         later.shutdownNow();
         supervisor.close();
         bootStarts.noteRunning();
@@ -387,7 +310,8 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
     }
 
     private void clusterChanged(@Nullable Cluster applied) throws IOException {
-        web.clusterChanged(applied);
+        store.clusterChanged(applied);
+        features.forEach(Feature::clusterChanged);
         members.apply(applied);
         listener.apply(applied);
         peerEvents.clusterChanged(applied);
@@ -398,16 +322,14 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
 
     private void membersChanged() {
         pairs.membersChanged();
-        missed.heard();
+
         peerEvents.membersChanged();
-        web.entries().membersChanged();
-        maintenance.wake();
+        store.membersChanged();
+        features.forEach(Feature::membersChanged);
     }
 
-    /** Catches up with what the other nodes were given while this one was off. */
     private void beforeStart(String module) {
-        missed.beforeStart(module);
-        boolean _ = maintenance.reconcile();
+        features.forEach(feature -> feature.beforeModuleStart(module));
     }
 
     /** Informs the other nodes and the heartbeat proxies when a mirror has a new peer. */
@@ -440,21 +362,22 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
         }
     }
 
-    private void publish() {
+    /** Sends this node's table of modules to the other nodes. */
+    public void publish() {
         moduleEvents.modulesChanged();
         try {
             if (cluster.current() != null) {
                 pairs.update();
-                members.publish(own());
-                conditions.reloadAndPublish();
-                maintenance.wake();
+                members.publish(ownTable());
+                local.conditions().reloadAndPublish();
+                features.forEach(Feature::modulesChanged);
             }
         } catch (IOException | CommandFailed e) {
             LOG.log(System.Logger.Level.ERROR, "the module table is not published: {0}", e);
         }
     }
 
-    private MemberTable own() throws IOException, CommandFailed {
+    private MemberTable ownTable() throws IOException, CommandFailed {
         MemberTable.Confinfo confinfo = cluster.confinfo();
         if (confinfo == null) {
             throw new CommandFailed(Code.CONFLICT, "the cluster is not configured");
@@ -469,31 +392,32 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
                                 name,
                                 config.mode(),
                                 modules.id(module),
-                                Configuration.configuredAt(module),
+                                Modules.configuredAt(module),
                                 ConfigSignature.of(module.active()).hex(),
                                 SharedSettings.of(config, ModuleKey.ownId(module))));
             }
         }
-        return new MemberTable(confinfo, table)
-                .installed(modules.installed())
-                .peers(pairs.peers())
-                .configVersions(receiver.versions().numbers());
+        var own =
+                new MemberTable(confinfo, table)
+                        .installed(modules.installed())
+                        .peers(pairs.peers());
+        for (Feature feature : features) {
+            own = feature.extend(own);
+        }
+        return own;
     }
 
     @Override
     public void close() {
-        watchdogs.close();
         later.shutdownNow();
-        notifications.close();
-        web.close();
+        features.reversed().forEach(Feature::close);
+        store.close();
         supervisor.close();
-        snmp.close();
-        maintenance.close();
-        problems.close();
+        board.close();
         events.close();
         moduleEvents.close();
         peerEvents.close();
-        topology.close();
+
         listener.close();
         members.close();
     }

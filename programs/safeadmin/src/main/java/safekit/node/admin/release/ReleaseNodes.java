@@ -20,9 +20,9 @@ import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Call;
-import safekit.node.admin.release.ReleaseAgent.Task;
+import safekit.node.admin.release.ReleaseFeature.Task;
 
-/** Sends the requests of a release to the {@link ReleaseAgent} of each node. */
+/** Sends the requests of a release to the {@link ReleaseFeature} of each node. */
 public record ReleaseNodes(DaemonContext context, String module, Call call) {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(50);

@@ -29,7 +29,7 @@ import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Json;
-import safekit.node.admin.release.ReleaseAgent.Task;
+import safekit.node.admin.release.ReleaseFeature.Task;
 
 /**
  * Coordinates one release. The target comes last in each step: its stop causes no failover, it

@@ -1,5 +1,5 @@
 /**
  * {@code safekit module release}: {@code ReleaseRun} coordinates the nodes, and {@code
- * ReleaseAgent} does the part of each.
+ * ReleaseFeature} does the part of each.
  */
 package safekit.node.admin.release;

@@ -12,30 +12,31 @@ import safekit.api.web.WebSettings;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.farm.MemberTable;
-import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.table.KnownNodes;
 import safekit.node.cluster.Cluster;
 import safekit.node.web.PublicPages;
 
 /** Describes the applied configuration. It asks neither a module process nor another node. */
-public record LayoutHandlers(DaemonContext context, Supplier<WebSettings> webSettings) {
-    public void register(Handlers handlers) {
+record LayoutHandlers(Modules modules, KnownNodes knownNodes, Supplier<WebSettings> webSettings) {
+    void register(Handlers handlers) {
         handlers.add(MonitoringOperations.LAYOUT, _ -> layout());
     }
 
     private Layout layout() throws IOException, CommandFailed {
-        Cluster applied = context.cluster().current();
+        Cluster applied = knownNodes.cluster().current();
         ClusterConfig config = applied == null ? null : applied.config();
-        List<MemberTable> tables = applied == null ? List.of() : context.nodes().tables();
+        List<MemberTable> tables = applied == null ? List.of() : knownNodes.tables();
         var described = new ArrayList<Layout.Module>();
-        for (String name : context.modules().configured()) {
+        for (String name : this.modules.configured()) {
             // Status reports a configuration that cannot be read; it must not hide the others.
-            ModuleConfig module = context.modules().readable(name);
+            ModuleConfig module = this.modules.readable(name);
             if (module != null) {
                 List<String> members =
                         applied == null
                                 ? List.of()
-                                : context.nodes().of(context.modules().required(name), tables);
+                                : knownNodes.of(this.modules.required(name), tables);
                 described.add(Layout.Module.of(name, module, members, config));
             }
         }

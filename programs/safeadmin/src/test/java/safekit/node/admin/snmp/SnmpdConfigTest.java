@@ -18,12 +18,12 @@ class SnmpdConfigTest {
     private SnmpAccess with(String file, String text) throws IOException {
         Files.createDirectories(directory.resolve("snmpd.conf.d"));
         Files.writeString(directory.resolve(file), text, StandardCharsets.ISO_8859_1);
-        return SnmpExport.configuredAccess(directory);
+        return SnmpFeature.configuredAccess(directory);
     }
 
     @Test
     void only_a_directive_that_runs_the_script_turns_snmp_on() throws IOException {
-        assertThat(SnmpExport.configuredAccess(directory.resolve("absent")))
+        assertThat(SnmpFeature.configuredAccess(directory.resolve("absent")))
                 .isEqualTo(SnmpAccess.NONE);
         assertThat(with("snmpd.conf", "# pass" + PASS)).isEqualTo(SnmpAccess.NONE);
         assertThat(with("snmpd.conf", "pass .1.3 /bin/other\n\n")).isEqualTo(SnmpAccess.NONE);

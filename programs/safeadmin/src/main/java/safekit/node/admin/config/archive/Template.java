@@ -1,6 +1,7 @@
 package safekit.node.admin.config.archive;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import safekit.core.config.xml.XmlBytes;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.platform.module.SetupScript;
 import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
 
 /** A {@code .safe} file from which {@code init} creates a module. */
 public record Template(Path archive, String userconfig, TemplateDeclaration declaration) {
@@ -66,5 +68,25 @@ public record Template(Path archive, String userconfig, TemplateDeclaration decl
         } finally {
             FileTree.delete(scratch);
         }
+    }
+
+    /** Whether the scripts run a template's server or agents, and then any further services. */
+    public static boolean hasOwnServer(ModuleHome module) throws IOException, CommandFailed {
+        // A template that asks for the services uses its agents only for the address.
+        if (parametersIn(module.current()).stream()
+                .anyMatch(each -> each.name().equals(TemplateParameter.SERVICES))) {
+            return false;
+        }
+
+        for (String action : List.of("start", "stop")) {
+            Path script = module.userBin().resolve(action + "_prim");
+            if (!Files.exists(module.userBin().resolve(action + "-services"))
+                    || !Files.exists(script)
+                    || !Files.readString(script, StandardCharsets.ISO_8859_1)
+                            .matches("(?s).*" + action + "[-_]services.*")) {
+                return false;
+            }
+        }
+        return true;
     }
 }

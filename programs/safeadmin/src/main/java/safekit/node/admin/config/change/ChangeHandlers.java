@@ -9,7 +9,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
@@ -39,45 +38,37 @@ import safekit.node.admin.config.delivery.Delivery;
 import safekit.node.admin.config.local.NewDirectory;
 import safekit.node.admin.control.NodeControl;
 import safekit.node.admin.data.ModuleDataHandlers;
-import safekit.node.admin.init.ServiceChanges;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.errd.ModuleServices;
 import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemBoard;
 
 /** Handles the {@link ChangeOperations}. Thread-safe. */
 public final class ChangeHandlers {
     private static final String STOP_SERVICES = "bin/stop-services";
 
     private final DaemonContext context;
+    private final ProblemBoard board;
     private final TemplateOrigins origins;
     private final Set<String> changing = ConcurrentHashMap.newKeySet();
 
-    public ChangeHandlers(DaemonContext context) {
+    public ChangeHandlers(DaemonContext context, ProblemBoard board) {
         this.context = context;
+        this.board = board;
         origins = new TemplateOrigins(context.modules());
     }
 
     public void register(Handlers handlers) {
         handlers.add(ChangeOperations.APPLY, this::apply);
         handlers.add(ChangeOperations.UPDATE, this::update);
-        context.board().addSource("the templates", origins::notices);
+        board.addSource("the templates", origins::notices);
         handlers.add(ChangeOperations.SET_VIP, this::setVip);
         handlers.add(ChangeOperations.SET_MACRO, this::setMacro);
         handlers.add(ChangeOperations.ADD_DIRECTORY, this::addDirectory);
-        handlers.add(
-                ChangeOperations.ADD_SERVICE,
-                call -> {
-                    Optional<Change> change = new ServiceChanges(context, call).add();
-                    return change.isPresent()
-                            ? run(change.get(), call)
-                            : ChangePlan.unchanged(call.module());
-                });
-        handlers.add(
-                ChangeOperations.REMOVE_SERVICE,
-                call -> run(new ServiceChanges(context, call).remove(), call));
+
         for (var each :
                 List.of(
                         ChangeOperations.APPLY,
@@ -346,7 +337,7 @@ public final class ChangeHandlers {
     /** Whether the module runs services beside the server of its template. */
     private boolean hasAddedServices(Call call) throws IOException, CommandFailed {
         return !ModuleServices.managed(active(call).user()).isEmpty()
-                && ServiceChanges.hasOwnServer(context.configured(call));
+                && Template.hasOwnServer(context.configured(call));
     }
 
     private ModuleConfig active(Call call) throws IOException, CommandFailed {
@@ -356,7 +347,8 @@ public final class ChangeHandlers {
     /**
      * @param change null to apply the files as the administrator has edited them
      */
-    private ChangePlan run(@Nullable Change change, Call call) throws IOException, CommandFailed {
+    /** Plans a change and, unless this is a dry run, makes it. Null stands for the edited files. */
+    public ChangePlan run(@Nullable Change change, Call call) throws IOException, CommandFailed {
         var review = new ChangeReview(context, call);
         if (call.has(Common.DRY_RUN)) {
             return plan(review, change, call);

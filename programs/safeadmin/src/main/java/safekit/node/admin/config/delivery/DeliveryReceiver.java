@@ -61,10 +61,10 @@ public final class DeliveryReceiver {
     public record Proposal(
             long version, String sender, List<String> nodes, int moduleId, @Nullable String key) {}
 
-    public DeliveryReceiver(DaemonContext context, Configurator configurator) {
+    public DeliveryReceiver(DaemonContext context, Runnable publish, Configurator configurator) {
         home = context.home();
         modules = context.modules();
-        publish = context.publish();
+        this.publish = publish;
         this.configurator = configurator;
         members = context.members();
         versions = new ConfigVersions(modules);

@@ -85,7 +85,7 @@ public final class MissedConfigurations {
     }
 
     /** Called when the table of another node has changed. Does not block. */
-    public void heard() {
+    public void membersChanged() {
         scheduleCheck(0);
     }
 

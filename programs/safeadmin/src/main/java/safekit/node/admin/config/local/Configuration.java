@@ -126,7 +126,7 @@ public record Configuration(Modules modules) {
             String signature = ConfigSignature.of(module.active()).hex();
             active =
                     new ConfigInfo.Version(
-                            signature, configuredAt(module), hasKey(module.active()));
+                            signature, Modules.configuredAt(module), hasKey(module.active()));
         }
         ConfigSignature current = ConfigSignature.of(module.current());
         return new ConfigInfo(
@@ -150,11 +150,6 @@ public record Configuration(Modules modules) {
         return new UndefinedVariables(Objects.requireNonNullElse(xmlText(module.safeconf()), ""));
     }
 
-    /** When the module was last configured, in seconds since 1970. */
-    public static long configuredAt(ModuleHome module) throws IOException {
-        return Files.getLastModifiedTime(module.safeconf()).toMillis() / 1000;
-    }
-
     /** Removes the active configuration. The logs stay, and what the user wrote. */
     public void deconfig(String name, Reporter reporter) throws IOException, CommandFailed {
         ModuleHome module = modules.required(name);
@@ -168,11 +163,6 @@ public record Configuration(Modules modules) {
         FileTree.delete(module.active());
         new ActiveTree(module).forget();
         disabledServices(config).forEach(reporter::step);
-    }
-
-    /** At a module's start, deletes old configurations that were kept for running programs. */
-    public static void deleteOldConfigurations(ModuleHome module) throws IOException {
-        new ActiveTree(module).forget();
     }
 
     /** Undoes what was interrupted when safeadmin died. */

@@ -25,6 +25,7 @@ import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.supervision.ExclusiveWork;
 import safekit.node.admin.platform.supervision.Supervisor;
+import safekit.node.admin.platform.table.MirrorPairs;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
@@ -39,13 +40,18 @@ import safekit.node.store.UserSetting;
  */
 public final class Configurator {
     private final DaemonContext context;
+    private final MirrorPairs pairs;
+    private final Runnable publish;
     private final InstallLock lock;
     private final Modules modules;
     private final Supervisor supervisor;
     private final Configuration configuration;
 
-    public Configurator(DaemonContext context, InstallLock lock) {
+    public Configurator(
+            DaemonContext context, MirrorPairs pairs, Runnable publish, InstallLock lock) {
         this.context = context;
+        this.pairs = pairs;
+        this.publish = publish;
         this.lock = lock;
         modules = context.modules();
         supervisor = context.supervisor();
@@ -158,7 +164,7 @@ public final class Configurator {
         } else {
             supervisor.whileStopped(
                     name, () -> applyWhileStopped(module, cluster, request, reporter));
-            context.publish().run();
+            publish.run();
             Firewall.open(module, reporter);
         }
         if (!request.isDelivery()) {
@@ -173,10 +179,10 @@ public final class Configurator {
         String peer = request.peer();
         if (peer != null) {
             // A running pair must stay together, so only a module without a peer can get one.
-            if (context.pairs().obstacle(name) == null) {
-                throw RunningModule.refusal(name, "is running and keeps its other node");
+            if (pairs.obstacle(name) == null) {
+                throw Supervisor.refusal(name, "is running and keeps its other node");
             }
-            context.pairs().setPeer(module, peer);
+            pairs.setPeer(module, peer);
         }
         RunningModule process = running(name, reporter);
         var switches = new ArrayList<String>();
@@ -188,7 +194,7 @@ public final class Configurator {
                 });
         supervisor.updateHangTimeout(name);
         supervisor.settings().bootConfigured(module);
-        context.publish().run();
+        publish.run();
         Firewall.open(module, reporter);
         process.reset(switches, supervisor.settings().failover(module));
     }
@@ -199,7 +205,7 @@ public final class Configurator {
         String name = module.name();
         String peer = request.peer();
         if (peer != null) {
-            context.pairs().setPeer(module, peer);
+            pairs.setPeer(module, peer);
         }
         new IdAdoption(context).adopt(request, reporter);
         ModuleConfig previous = previous(module);
@@ -269,7 +275,7 @@ public final class Configurator {
                     "All its nodes get what this one has by: safekit -H %s -E %s"
                             .formatted(pair.isEmpty() ? "\"*\"" : String.join(",", pair), name));
         }
-        String obstacle = context.pairs().obstacle(name);
+        String obstacle = pairs.obstacle(name);
         if (obstacle != null) {
             reporter.warn("%s cannot start yet: %s".formatted(name, obstacle));
         }
@@ -298,7 +304,7 @@ public final class Configurator {
                 reporter,
                 () -> {
                     supervisor.whileStopped(name, change);
-                    context.publish().run();
+                    publish.run();
                 });
     }
 

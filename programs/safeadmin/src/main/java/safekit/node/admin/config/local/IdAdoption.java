@@ -29,7 +29,7 @@ record IdAdoption(DaemonContext context) {
             wanted.putIfAbsent(name, senderId);
         }
         Map<String, Integer> changes =
-                ModuleIds.changes(name, here, wanted, context.idsElsewhere());
+                ModuleIds.changes(name, here, wanted, context.nodes().idsElsewhere());
         for (String other : changes.keySet()) {
             if (supervisor.runs(other)) {
                 var conflict =

@@ -38,7 +38,7 @@ public record Installer(DaemonContext context, InstallLock lock, Configurator co
                 name,
                 reporter,
                 () -> {
-                    var taken = context.idsElsewhere();
+                    var taken = context.nodes().idsElsewhere();
                     result.add(installation().install(name, file, id, reinstall, taken));
                 });
         Installation.Installed done = result.getFirst();

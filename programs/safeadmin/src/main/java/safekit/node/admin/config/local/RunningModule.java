@@ -15,6 +15,7 @@ import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.supervision.ModuleCalls;
+import safekit.node.admin.platform.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 import safekit.node.store.UserSetting;
@@ -30,7 +31,7 @@ public record RunningModule(String name, Modules modules, ModuleCalls calls, Rep
         List<String> reasons = reasonsToStop(modules.active(name), next, keyChanges);
         if (!reasons.isEmpty()) {
             reasons.forEach(reporter::warn);
-            throw refusal(name, "cannot apply these changes while it is running")
+            throw Supervisor.refusal(name, "cannot apply these changes while it is running")
                     .advise(
                             "to restart it with them, without a failover, run %s where you edited the files",
                             "safekit module apply -m " + name);
@@ -54,12 +55,6 @@ public record RunningModule(String name, Modules modules, ModuleCalls calls, Rep
             reasons.add(PairChanges.KEY);
         }
         return reasons;
-    }
-
-    /** Refuses a command because the module runs. */
-    public static CommandFailed refusal(String name, String why) {
-        return new CommandFailed(Problem.Code.CONFLICT, "the module %s %s".formatted(name, why))
-                .advise("stop it first with %s", "safekit stop -m " + name);
     }
 
     /** Sets these switches of the module back to what the configuration says. */

@@ -1,6 +1,5 @@
 /**
- * Installs and configures modules on this node while safeadmin supervises them: the install lock,
- * module ids and the firewall. The files themselves are handled by {@link
- * safekit.node.admin.install}.
+ * Checks and activates a configuration on this node. {@code Configurator} coordinates that with the
+ * module's process, and {@code Configuration} handles the files.
  */
 package safekit.node.admin.config.local;

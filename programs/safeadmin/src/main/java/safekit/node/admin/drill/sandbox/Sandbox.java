@@ -21,6 +21,7 @@ import safekit.linux.process.Program;
 import safekit.node.admin.drill.sandbox.SandboxFiles.Progress;
 import safekit.node.admin.drill.sandbox.SandboxFiles.Request;
 import safekit.node.admin.platform.module.OptionalFiles;
+import safekit.node.admin.platform.module.Requirements;
 import safekit.node.errd.SandboxProcesses;
 import safekit.node.errd.Systemctl;
 import safekit.node.home.Home;
@@ -86,16 +87,13 @@ public final class Sandbox {
     }
 
     /** Whether this node has the package systemd-container. */
-    public static boolean isInstalled() {
-        return Files.isExecutable(Path.of("/usr/bin/systemd-nspawn"));
-    }
 
     /** Why this node cannot build a sandbox; empty if it can. */
     public static Optional<Text> obstacle(ModuleHome module, String node) {
         if (!Systemctl.SYSTEM.isBooted()) {
             return Optional.of(phrase("isolated.refused.systemd", node));
         }
-        if (!isInstalled()) {
+        if (!Requirements.hasNspawn()) {
             return Optional.of(
                     phrase(
                             "isolated.refused.package",

@@ -146,6 +146,11 @@ public record Modules(Home home) {
         }
     }
 
+    /** When the module was last configured, in seconds since 1970. */
+    public static long configuredAt(ModuleHome module) throws IOException {
+        return Files.getLastModifiedTime(module.safeconf()).toMillis() / 1000;
+    }
+
     public boolean isInstalled(String name) {
         return Files.exists(idFile(home.module(name)));
     }

@@ -226,4 +226,8 @@ public final class Requirements {
                     "mount another file system at " + directory);
         }
     }
+
+    public static boolean hasNspawn() {
+        return Files.isExecutable(Path.of("/usr/bin/systemd-nspawn"));
+    }
 }

@@ -1,12 +1,24 @@
 package safekit.node.admin.platform.operation;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.ha.maintenance.Window;
 
-/** Validates the options {@code --for} and {@code --reason}. */
+/** Validates the options {@code --for} and {@code --reason}, and prints their times. */
 public final class TimedOptions {
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xx", Locale.ROOT);
+
     private TimedOptions() {}
+
+    /** Seconds since 1970 as local time. */
+    public static String date(long seconds) {
+        return DATE.format(Instant.ofEpochSecond(seconds).atZone(ZoneId.systemDefault()));
+    }
 
     public static long seconds(String duration) throws CommandFailed {
         Long seconds = Window.seconds(duration);

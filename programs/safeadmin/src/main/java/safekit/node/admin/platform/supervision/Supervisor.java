@@ -23,8 +23,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.linux.concurrent.Threads;
-import safekit.node.admin.config.local.Configuration;
-import safekit.node.admin.config.local.RunningModule;
+import safekit.node.admin.platform.module.ActiveTree;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.proxy.Cleaner;
 import safekit.node.admin.platform.proxy.HeartbeatProxies;
@@ -170,7 +169,7 @@ public final class Supervisor implements AutoCloseable {
         Files.createDirectories(module.userVar());
         conditions.require(module, modules.readable(name), command);
         proxies.protect(name);
-        Configuration.deleteOldConfigurations(module);
+        new ActiveTree(module).forget();
         long incarnation = Incarnations.next(module);
         HeartbeatProxies.Handover handover = proxies.end(name);
         boolean started = false;
@@ -300,7 +299,7 @@ public final class Supervisor implements AutoCloseable {
                 name,
                 () -> {
                     if (runs(name)) {
-                        throw RunningModule.refusal(name, "is running");
+                        throw refusal(name, "is running");
                     }
                     work.run();
                 });
@@ -451,5 +450,11 @@ public final class Supervisor implements AutoCloseable {
     public synchronized void close() {
         closing = true;
         scheduler.shutdownNow();
+    }
+
+    /** Refuses a command because the module runs. */
+    public static CommandFailed refusal(String name, String why) {
+        return new CommandFailed(Problem.Code.CONFLICT, "the module %s %s".formatted(name, why))
+                .advise("stop it first with %s", "safekit stop -m " + name);
     }
 }

@@ -115,4 +115,14 @@ public record KnownNodes(
     public List<Difference> differences(String module) throws IOException, CommandFailed {
         return Differences.of(module, tables(), modules.toString());
     }
+
+    /** The ids that modules have on the other nodes. */
+    public Map<String, Integer> idsElsewhere() {
+        Map<String, Integer> ids = new TreeMap<>();
+        for (MemberTable table : members.others()) {
+            ids.putAll(table.installed());
+            table.modules().forEach(module -> ids.put(module.name(), module.id()));
+        }
+        return ids;
+    }
 }

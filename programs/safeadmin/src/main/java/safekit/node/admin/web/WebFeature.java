@@ -1,12 +1,13 @@
 package safekit.node.admin.web;
 
 import org.jspecify.annotations.Nullable;
-import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.event.EventBus;
+import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Dispatcher;
 import safekit.node.admin.platform.operation.Handlers;
-import safekit.node.admin.platform.store.Peers;
 import safekit.node.admin.platform.store.SharedEntries;
+import safekit.node.admin.platform.table.KnownNodes;
 import safekit.node.admin.web.account.AccountHandlers;
 import safekit.node.admin.web.account.Accounts;
 import safekit.node.admin.web.certificate.Certificates;
@@ -15,67 +16,71 @@ import safekit.node.admin.web.service.WebPresence;
 import safekit.node.admin.web.service.WebService;
 import safekit.node.admin.web.service.WebServiceHandlers;
 import safekit.node.admin.web.service.WebSettingsSource;
-import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterCommands;
-import safekit.node.home.Home;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.web.WebRoute;
 
-/** Connects the parts of safeadmin that serve the web service. */
-public final class WebParts implements AutoCloseable {
-    private final SharedEntries entries;
+/** safeadmin's part of the web service: accounts, certificates and the gateway. */
+public final class WebFeature implements Feature {
+    private final Modules modules;
+    private final KnownNodes nodes;
+    private final ProblemBoard board;
+    private final SharedEntries store;
     private final Accounts accounts;
     private final Certificates certificates;
-    private final WebPresence presence = new WebPresence();
     private final WebSettingsSource settings;
     private final WebService service;
     private final WebGateway gateway;
 
-    /** Registers the handlers; nothing runs in the background before {@link #start}. */
-    public WebParts(DaemonContext context, Dispatcher dispatcher, EventBus events) {
-        Home home = context.home();
-        ClusterCommands cluster = context.cluster();
-        Handlers handlers = context.handlers();
-        entries =
-                new SharedEntries(
-                        home, new Peers.Linked(cluster, context.members(), context.client()));
-        accounts = new Accounts(home, entries);
-        certificates = new Certificates(home, cluster, entries);
+    public WebFeature(
+            Modules modules,
+            KnownNodes nodes,
+            ProblemBoard board,
+            SharedEntries store,
+            Dispatcher dispatcher,
+            EventBus events) {
+        this.modules = modules;
+        this.nodes = nodes;
+        this.board = board;
+        this.store = store;
+        var home = modules.home();
+        var cluster = nodes.cluster();
+        var presence = new WebPresence();
+        accounts = new Accounts(home, store);
+        certificates = new Certificates(home, cluster, store);
         settings = new WebSettingsSource(cluster, accounts, certificates);
         service = new WebService(home, settings, presence);
         var server = new WebGateway.Service(settings::current, presence::announce);
         gateway =
                 new WebGateway(home, cluster, dispatcher, accounts, server, events::isInTransition);
         settings.addListener(gateway::settingsChanged);
-        new WebServiceHandlers(service, accounts, entries, certificates).register(handlers);
-        certificates.register(handlers);
-        entries.register(handlers);
-        new AccountHandlers(accounts, entries).register(handlers);
     }
 
-    public void start(ProblemBoard board) {
-        entries.start();
+    @Override
+    public void register(Handlers handlers) {
+        new WebServiceHandlers(service, accounts, store, certificates).register(handlers);
+        new AccountHandlers(accounts, store).register(handlers);
+        new LayoutHandlers(modules, nodes, settings::current).register(handlers);
+        certificates.register(handlers);
+    }
+
+    @Override
+    public void start() {
         accounts.start(board);
         certificates.start(board);
         gateway.open();
         service.start(board);
     }
 
-    public SharedEntries entries() {
-        return entries;
-    }
-
-    public WebSettingsSource settings() {
-        return settings;
+    public @Nullable String consoleUrl() {
+        return settings.consoleUrl();
     }
 
     public WebRoute route() {
         return service.route();
     }
 
-    /** Called when a cluster is applied, or with null when it is removed. */
-    public void clusterChanged(@Nullable Cluster applied) {
-        entries.clusterChanged(applied);
+    @Override
+    public void clusterChanged() {
         certificates.refresh();
     }
 
@@ -84,6 +89,5 @@ public final class WebParts implements AutoCloseable {
         gateway.close();
         service.close();
         certificates.close();
-        entries.close();
     }
 }

@@ -26,6 +26,7 @@ import safekit.core.diagnostics.snmp.SnmpAccess;
 import safekit.core.diagnostics.snmp.SnmpTable;
 import safekit.core.diagnostics.status.Verdict;
 import safekit.linux.concurrent.Threads;
+import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.event.EventBus;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.module.OptionalFiles;
@@ -40,8 +41,8 @@ import safekit.node.local.LocalServer;
  * requests open while these are allowed. It works on its own thread from the last events, so no
  * module and no command waits for it.
  */
-public final class SnmpExport implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(SnmpExport.class.getName());
+public final class SnmpFeature implements Feature {
+    private static final System.Logger LOG = System.getLogger(SnmpFeature.class.getName());
 
     /** The group of snmpd on Debian and Ubuntu. Elsewhere snmpd runs as root. */
     private static final String GROUP = "Debian-snmp";
@@ -56,6 +57,7 @@ public final class SnmpExport implements AutoCloseable {
     private final Modules modules;
     private final EventBus events;
     private final MembershipPublisher processes;
+    private final VerdictSource verdicts;
     private final SnmpCommands commands;
     private final Path directory;
     private final Path table;
@@ -65,12 +67,17 @@ public final class SnmpExport implements AutoCloseable {
     private String written = "";
     private String lastFailure = "";
 
-    public SnmpExport(
-            Home home, EventBus events, MembershipPublisher processes, Dispatcher dispatcher) {
+    public SnmpFeature(
+            Home home,
+            EventBus events,
+            MembershipPublisher processes,
+            Dispatcher dispatcher,
+            VerdictSource verdicts) {
         this.home = home;
         this.modules = new Modules(home);
         this.events = events;
         this.processes = processes;
+        this.verdicts = verdicts;
         this.commands = new SnmpCommands(dispatcher::dispatch, System::nanoTime);
         this.directory = home.var().resolve("snmp");
         this.table = directory.resolve("table");
@@ -81,27 +88,28 @@ public final class SnmpExport implements AutoCloseable {
         Verdict current() throws IOException, CommandFailed;
     }
 
-    public void start(VerdictSource verdicts) {
-        Threads.start("snmp", () -> run(verdicts));
+    @Override
+    public void start() {
+        Threads.start("snmp", this::run);
     }
 
-    private void run(VerdictSource verdicts) throws InterruptedException {
+    private void run() throws InterruptedException {
         long seconds = 0;
         int pause;
         do {
-            update(verdicts, seconds % REFRESH_SECONDS == 0);
+            update(seconds % REFRESH_SECONDS == 0);
             pause = access == SnmpAccess.NONE ? REFRESH_SECONDS : 1;
             seconds += pause;
         } while (!closed.await(pause, TimeUnit.SECONDS));
     }
 
-    private void update(VerdictSource verdicts, boolean refresh) {
+    private void update(boolean refresh) {
         try {
             if (refresh) {
                 configure(configuredAccess(Path.of("/etc/snmp")));
             }
             if (access != SnmpAccess.NONE) {
-                String objects = objects(verdicts);
+                String objects = objects();
                 if (refresh || !objects.equals(written)) {
                     write(objects);
                 }
@@ -152,7 +160,7 @@ public final class SnmpExport implements AutoCloseable {
         }
     }
 
-    private String objects(VerdictSource verdicts) throws IOException {
+    private String objects() throws IOException {
         var objects = new SnmpTable();
         for (Map.Entry<String, Integer> module : modules.installed().entrySet()) {
             String name = module.getKey();

@@ -24,6 +24,7 @@ import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.protection.WatchdogTimer;
 import safekit.core.ha.protection.WatchdogTimer.Action;
 import safekit.linux.concurrent.PeriodicTask;
+import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.script.ApplicationMark;
@@ -33,8 +34,8 @@ import safekit.node.script.ApplicationMark;
  * each keepalive it asks the supervisor for the started modules, so the keepalives also stop when
  * the supervisor hangs.
  */
-public final class Watchdogs implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(Watchdogs.class.getName());
+public final class WatchdogFeature implements Feature {
+    private static final System.Logger LOG = System.getLogger(WatchdogFeature.class.getName());
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Path SYSFS = Path.of("/sys");
 
@@ -55,15 +56,20 @@ public final class Watchdogs implements AutoCloseable {
     /**
      * @param started the modules that run or restart, and that nobody has asked to stop
      */
-    public Watchdogs(Modules modules, Supplier<List<String>> started, ProblemBoard board) {
+    public WatchdogFeature(Modules modules, Supplier<List<String>> started, ProblemBoard board) {
         this.modules = modules;
         this.started = started;
         this.board = board;
     }
 
-    /** Call this once the processes of an earlier safeadmin have been adopted. */
-    public void start() {
+    @Override
+    public void modulesAdopted(boolean isNewBoot) {
         task.start();
+    }
+
+    @Override
+    public void beforeShutdown() {
+        close();
     }
 
     private void run() {

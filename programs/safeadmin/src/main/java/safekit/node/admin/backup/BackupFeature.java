@@ -22,10 +22,12 @@ import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
 import safekit.core.replication.backup.RepositoryState;
 import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.operation.BucketArguments;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.operation.Json;
+import safekit.node.admin.platform.proxy.Records;
 import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.bucket.Bucket;
 import safekit.node.bucket.BucketAccess;
@@ -33,26 +35,32 @@ import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
 
 /** Registers the backup commands, and handles those about the settings. */
-public final class BackupHandlers {
+public final class BackupFeature implements Feature {
     /** restic retries an unreachable repository for minutes. */
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(25);
 
     private static final BackupStore.Settings NO_SETTINGS =
             new BackupStore.Settings(BackupPlan.DEFAULTS, "", BucketAccess.DEFAULTS);
 
+    private final ProblemBoard board;
     private final Mirrors mirrors;
     private final BackupStore store;
     private final ScheduledBackups scheduled;
     private final RestoreMarks restores;
 
-    public BackupHandlers(DaemonContext context, SharedEntries entries) {
-        Handlers handlers = context.handlers();
-        mirrors = new Mirrors(context);
+    public BackupFeature(
+            DaemonContext context, ProblemBoard board, Records records, SharedEntries entries) {
+        this.board = board;
+        mirrors = new Mirrors(context, records);
         store = new BackupStore(entries);
         scheduled = new ScheduledBackups(mirrors, store);
-        var freeze = new FreezeHandlers(mirrors);
+
         restores = new RestoreMarks(mirrors, store);
-        restores.releaseUnchanged();
+    }
+
+    @Override
+    public void register(Handlers handlers) {
+        var freeze = new FreezeHandlers(mirrors);
         var restore = new Restore(mirrors, store, restores, handlers);
         handlers.add(BackupOperations.BEGIN, freeze::begin);
         handlers.addAction(BackupOperations.END, freeze::end);
@@ -65,7 +73,13 @@ public final class BackupHandlers {
         handlers.addAction(BackupOperations.DRILL, restore::drill);
     }
 
-    public void start(ProblemBoard board) {
+    @Override
+    public void recover() {
+        restores.releaseUnchanged();
+    }
+
+    @Override
+    public void start() {
         board.addSource("the backups", scheduled);
         board.addSource("the restores", restores);
     }

@@ -6,17 +6,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
+import safekit.api.catalog.ChangeOperations;
 import safekit.api.catalog.InitOperations;
 import safekit.api.catalog.MonitoringOperations;
+import safekit.api.control.ChangePlan;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.InitQuestions;
 import safekit.api.init.InitVerdict;
 import safekit.api.init.NodeData;
 import safekit.api.init.Question;
 import safekit.core.diagnostics.problem.Language;
+import safekit.node.admin.arbiter.ArbiterChange;
+import safekit.node.admin.cluster.Topology;
+import safekit.node.admin.config.change.Change;
+import safekit.node.admin.config.change.ChangeHandlers;
 import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
@@ -24,16 +32,37 @@ import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.disk.FileCounter;
 
 /** Creates a module from a template, and checks on this node the answers given on any node. */
-public record InitHandlers(DaemonContext context, FirstModule creation) {
+public record InitFeature(DaemonContext context, FirstModule creation, ChangeHandlers changes)
+        implements Feature {
     private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(10);
 
+    public InitFeature(
+            DaemonContext context,
+            Topology topology,
+            ArbiterChange arbiters,
+            ChangeHandlers changes) {
+        this(context, new FirstModule(context, topology, arbiters), changes);
+    }
+
+    @Override
     public void register(Handlers handlers) {
         handlers.add(InitOperations.INIT, this::init);
         handlers.add(InitOperations.QUESTIONS, this::questions);
         handlers.add(InitOperations.VERIFY, this::verify);
         handlers.addAction(InitOperations.CHECK_HERE, this::check);
         handlers.add(InitOperations.COUNT_DATA, this::countData);
-        handlers.addAction(InitOperations.CREATE_DIRECTORY, InitHandlers::createDirectory);
+        handlers.addAction(InitOperations.CREATE_DIRECTORY, InitFeature::createDirectory);
+        handlers.add(ChangeOperations.ADD_SERVICE, this::addService);
+        handlers.add(
+                ChangeOperations.REMOVE_SERVICE,
+                call -> changes.run(new ServiceChanges(context, call).remove(), call));
+    }
+
+    private ChangePlan addService(Call call) throws IOException, CommandFailed {
+        Optional<Change> change = new ServiceChanges(context, call).add();
+        return change.isPresent()
+                ? changes.run(change.get(), call)
+                : ChangePlan.unchanged(call.module());
     }
 
     private InitOutcome init(Call call) throws IOException, CommandFailed {

@@ -10,14 +10,18 @@ import safekit.api.CommandFailed;
 import safekit.core.diagnostics.notification.DeliveryProblems;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.Verdict;
-import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.Feature;
+import safekit.node.admin.platform.link.NodeClient;
+import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.home.Home;
 import safekit.node.problem.ProblemBoard;
 
 /** Connects the parts of the notifications. No thread runs before they are first enabled. */
-public final class Notifications implements AutoCloseable {
+public final class NotificationFeature implements Feature {
     private final Home home;
+    private final NodeClient client;
+    private final ProblemBoard board;
     private final ClusterTargets targets;
     private final SenderService service;
     private final StatusSource status;
@@ -32,31 +36,37 @@ public final class Notifications implements AutoCloseable {
     }
 
     /**
-     * Registers the handlers.
-     *
      * @param console the URL of this node's web console; null while it is not set up
      */
-    public Notifications(
-            DaemonContext context,
+    public NotificationFeature(
+            NodeClient client,
+            ProblemBoard board,
             SharedEntries entries,
             StatusSource status,
             Supplier<@Nullable String> console) {
+        this.client = client;
+        this.board = board;
         this.status = status;
         this.console = console;
-        home = context.home();
+        home = client.home();
         targets = new ClusterTargets(home, entries);
-        service = new SenderService(home, context.cluster(), targets);
-        var senders = new SenderHandlers(home, service, context.client());
-        senders.register(context.handlers());
-        new TargetHandlers(home, targets, service, senders).register(context.handlers());
+        service = new SenderService(home, client.clusters(), targets);
     }
 
-    public void start(ProblemBoard board) {
-        targets.entries().addListener(() -> startIfEnabled(board));
-        startIfEnabled(board);
+    @Override
+    public void register(Handlers handlers) {
+        var senders = new SenderHandlers(home, service, client);
+        senders.register(handlers);
+        new TargetHandlers(home, targets, service, senders).register(handlers);
     }
 
-    private synchronized void startIfEnabled(ProblemBoard board) {
+    @Override
+    public void start() {
+        targets.entries().addListener(this::startIfEnabled);
+        startIfEnabled();
+    }
+
+    private synchronized void startIfEnabled() {
         if (collector != null) {
             board.refreshSoon();
         } else if (targets.seemsEnabled() || Files.exists(service.enabledFile())) {

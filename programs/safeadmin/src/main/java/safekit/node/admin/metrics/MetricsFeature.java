@@ -21,9 +21,11 @@ import safekit.core.diagnostics.status.Member;
 import safekit.node.admin.health.HealthMonitor;
 import safekit.node.admin.maintenance.DrainMark;
 import safekit.node.admin.monitoring.StatusHandlers;
-import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.event.EventBus;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.supervision.MembershipPublisher;
+import safekit.node.admin.platform.table.LocalModules;
 import safekit.node.home.ProductVersion;
 import safekit.node.store.MaintenanceFiles;
 
@@ -31,12 +33,15 @@ import safekit.node.store.MaintenanceFiles;
  * Reports this node's metrics from what safeadmin has already received. It asks neither a module
  * process nor another node, so it also answers while they hang.
  */
-public record MetricsHandlers(
-        DaemonContext context,
+public record MetricsFeature(
+        MembershipPublisher processes,
+        LocalModules local,
         StatusHandlers status,
         EventBus events,
         HealthMonitor health,
-        DrainMark drain) {
+        DrainMark drain)
+        implements Feature {
+    @Override
     public void register(Handlers handlers) {
         handlers.add(MetricsOperations.METRICS, _ -> metrics());
     }
@@ -45,8 +50,8 @@ public record MetricsHandlers(
         var samples = new Samples();
         samples.add(Metric.BUILD_INFO, 1, ProductVersion.running());
         samples.addFlag(Metric.NODE_DRAINED, drain.isSet());
-        Map<String, String> reports = context.settings().publisher().conditions();
-        Member own = context.local().asMember("", reports);
+        Map<String, String> reports = processes.conditions();
+        Member own = local.asMember("", reports);
         StatusMetrics.collect(status.lastKnown(own), samples);
         for (Member.ConfiguredModule module : own.modules()) {
             collect(module, reports.containsKey(module.module()), samples);
@@ -62,7 +67,7 @@ public record MetricsHandlers(
                         .flatMap(NetworkInterface::inetAddresses)
                         .collect(Collectors.toSet());
         for (Member.ConfiguredModule module : own.modules()) {
-            ModuleConfig config = context.modules().readable(module.module());
+            ModuleConfig config = local.modules().readable(module.module());
             List<AddressConfig> addresses = config == null ? List.of() : config.virtualAddresses();
             for (AddressConfig each : addresses) {
                 String host = each.address().host();
@@ -82,14 +87,14 @@ public record MetricsHandlers(
         String name = module.module();
         Condition condition = module.condition();
         if (condition != null && condition.end() == Condition.End.RUNS) {
-            boolean hangs = context.settings().publisher().hangs(name);
+            boolean hangs = processes.hangs(name);
             if (hangs || hasReported) {
                 samples.addFlag(Metric.MODULE_RESPONDING, !hangs, name);
             }
             condition = hasReported && !hangs ? condition : null;
         }
         new ModuleMetrics(name, module.mode(), condition, events.resources(name)).collect(samples);
-        boolean maintenance = new MaintenanceFiles(context.home().module(name)).window().on();
+        boolean maintenance = new MaintenanceFiles(local.modules().home(name)).window().on();
         samples.addFlag(Metric.MODULE_MAINTENANCE, maintenance, name);
         HealthMonitor.Outcome check = health.lastOutcome(name);
         if (check != null) {

@@ -22,6 +22,7 @@ import safekit.core.protocol.local.LocalMessage;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.process.OomProtection;
+import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.operation.Json;
@@ -29,7 +30,7 @@ import safekit.node.home.Home;
 import safekit.node.local.ThreadDumps;
 
 /** Passes requests from safeadmin to a collector process, and relays its answer. Thread-safe. */
-public final class SupportHandlers {
+public final class SupportFeature implements Feature {
     /** Collectors that hang on a disk count too, because they keep their memory. */
     private static final int MAX_COLLECTORS = 6;
 
@@ -44,10 +45,11 @@ public final class SupportHandlers {
     /** The JSON form of a failed request. */
     public record Failure(Problem problem) {}
 
-    public SupportHandlers(Home home) {
+    public SupportFeature(Home home) {
         this.home = home;
     }
 
+    @Override
     public void register(Handlers handlers) {
         handlers.add(SupportOperations.SNAPSHOT, this::save);
         handlers.add(SupportOperations.DUMP, this::save);
@@ -70,7 +72,7 @@ public final class SupportHandlers {
 
     private <R extends Record> void delegate(Call call, Class<R> type, Consumer<R> results)
             throws IOException, CommandFailed {
-        Process process = start();
+        Process process = startCollector();
         var errors = new StringBuilder();
         var line = new ByteArrayOutputStream();
         try (InputStream diagnostics = process.getErrorStream();
@@ -118,7 +120,7 @@ public final class SupportHandlers {
         return Json.read(type, json);
     }
 
-    private synchronized Process start() throws IOException, CommandFailed {
+    private synchronized Process startCollector() throws IOException, CommandFailed {
         collectors.removeIf(each -> !each.isAlive());
         if (collectors.size() >= MAX_COLLECTORS) {
             throw new CommandFailed(Problem.Code.BUSY, "too many dumps and snapshots are running")

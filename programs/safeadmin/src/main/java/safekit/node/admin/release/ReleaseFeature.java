@@ -31,6 +31,7 @@ import safekit.linux.clock.BootId;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.module.ChangeRecord;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.module.ReleaseScript;
@@ -42,7 +43,7 @@ import safekit.node.home.ModuleHome;
 import safekit.node.store.GenerationFile;
 
 /** Does this node's part in a release. Each task can be repeated. */
-public record ReleaseAgent(DaemonContext context) {
+public record ReleaseFeature(DaemonContext context) implements Feature {
     enum Task {
         READ_RECORD,
         WRITE_RECORD,
@@ -54,6 +55,7 @@ public record ReleaseAgent(DaemonContext context) {
         UNINSTALL
     }
 
+    @Override
     public void register(Handlers handlers) {
         handlers.add(ReleaseOperations.RELEASE, call -> new ReleaseRun(context, call).run());
         handlers.add(ReleaseOperations.FACTS, this::facts);

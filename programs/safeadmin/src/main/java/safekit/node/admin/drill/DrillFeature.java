@@ -1,8 +1,10 @@
 package safekit.node.admin.drill;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem.Code;
@@ -14,17 +16,27 @@ import safekit.api.catalog.MonitoringOperations;
 import safekit.api.drill.DrillReply;
 import safekit.api.drill.DrillReport;
 import safekit.api.job.JobSummary;
+import safekit.api.monitoring.ClusterStatus;
+import safekit.api.monitoring.PassedDrill;
+import safekit.api.monitoring.StandbyStart;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.ha.drill.DrillPlan;
 import safekit.core.ha.drill.DrillRecord;
 import safekit.core.ha.drill.DrillRefusals;
+import safekit.node.admin.health.HealthFeature;
+import safekit.node.admin.monitoring.StatusHandlers;
 import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.proxy.Records;
+import safekit.node.admin.platform.supervision.BootStarts;
+import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemBoard;
 
 /** {@code safekit drill} and {@code safekit drill report} (docs/manual/drill.md). */
-public final class DrillHandlers {
-    private static final System.Logger LOG = System.getLogger(DrillHandlers.class.getName());
+public final class DrillFeature implements Feature {
+    private static final System.Logger LOG = System.getLogger(DrillFeature.class.getName());
     private static final int MAX_PORT = 65_535;
     private static final int MAX_TIMEOUT_SECONDS = 3600;
 
@@ -53,18 +65,31 @@ public final class DrillHandlers {
                     "rfs open");
 
     private final DaemonContext context;
+    private final ProblemBoard board;
     private final DrillStore store;
     private final DrillAgent agent;
     private final IsolatedDrills isolated;
     private volatile boolean started;
 
-    /** Registers the handlers; nothing runs in the background before {@link #start}. */
-    public DrillHandlers(DaemonContext context) {
+    public DrillFeature(
+            DaemonContext context,
+            ProblemBoard board,
+            BootStarts boots,
+            Records records,
+            StatusHandlers status,
+            HealthFeature health) {
         this.context = context;
+        this.board = board;
         store = new DrillStore(context.home());
-        agent = new DrillAgent(context, store);
-        isolated = new IsolatedDrills(context, store);
-        Handlers handlers = context.handlers();
+        agent = new DrillAgent(context, board, boots, records, store);
+        isolated = new IsolatedDrills(context, board, store);
+        status.addDetail(DrillFeature::addLastPasses);
+        health.addRisks(DrillStore::risks);
+    }
+
+    @Override
+    public void register(Handlers handlers) {
+        isolated.register(handlers);
         handlers.add(DrillOperations.DRILL, this::drill);
         handlers.add(DrillOperations.REPORT, this::report);
         handlers.add(DrillOperations.NODE, this::answer);
@@ -74,16 +99,27 @@ public final class DrillHandlers {
         }
     }
 
-    /** Call this before the first command can arrive. */
-    public void load() throws IOException {
+    @Override
+    public void recover() throws IOException {
         context.modules().configured().forEach(store::load);
     }
 
-    /** Call this once it is known which modules run or will start. */
+    @Override
     public void start() {
         started = true;
         isolated.start();
-        context.board().addSource("the failover drills", new DrillKeeper(context, store, agent));
+        board.addSource("the failover drills", new DrillKeeper(context, store, agent));
+    }
+
+    private static ClusterStatus addLastPasses(ClusterStatus status, List<ModuleHome> modules)
+            throws IOException {
+        var passed = new ArrayList<PassedDrill>();
+        var starts = new ArrayList<StandbyStart>();
+        for (ModuleHome module : modules) {
+            Optional.ofNullable(DrillStore.lastPass(module)).ifPresent(passed::add);
+            IsolatedDrillStore.lastPass(module).ifPresent(starts::add);
+        }
+        return status.withDrills(passed, starts);
     }
 
     private DrillReply answer(Call call) throws IOException, CommandFailed {

@@ -1,0 +1,85 @@
+package safekit.node.admin;
+
+import safekit.node.admin.arbiter.ArbiterFeature;
+import safekit.node.admin.backup.BackupFeature;
+import safekit.node.admin.cluster.ClusterFeature;
+import safekit.node.admin.config.ConfigFeature;
+import safekit.node.admin.control.ControlFeature;
+import safekit.node.admin.coverage.CoverageFeature;
+import safekit.node.admin.data.DataFeature;
+import safekit.node.admin.drill.DrillFeature;
+import safekit.node.admin.health.HealthFeature;
+import safekit.node.admin.init.InitFeature;
+import safekit.node.admin.maintenance.MaintenanceFeature;
+import safekit.node.admin.metrics.MetricsFeature;
+import safekit.node.admin.monitoring.MonitoringFeature;
+import safekit.node.admin.notification.NotificationFeature;
+import safekit.node.admin.platform.Daemon;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.event.EventBus;
+import safekit.node.admin.platform.proxy.Records;
+import safekit.node.admin.platform.store.SharedEntries;
+import safekit.node.admin.platform.supervision.BootStarts;
+import safekit.node.admin.platform.supervision.MembershipPublisher;
+import safekit.node.admin.platform.table.LocalModules;
+import safekit.node.admin.release.ReleaseFeature;
+import safekit.node.admin.snmp.SnmpFeature;
+import safekit.node.admin.support.SupportFeature;
+import safekit.node.admin.watchdog.WatchdogFeature;
+import safekit.node.admin.web.WebFeature;
+import safekit.node.home.Home;
+import safekit.node.problem.ProblemBoard;
+
+/** The list of safeadmin's features, with what each one uses. */
+final class Features {
+    private Features() {}
+
+    /**
+     * An operation's guards run in this order, which therefore decides the refusal that a user
+     * sees. Returns the web service, to which the public pages redirect.
+     */
+    static WebFeature addTo(Daemon daemon) {
+        DaemonContext context = daemon.context;
+        Home home = context.home();
+        ProblemBoard board = daemon.board;
+        BootStarts boots = daemon.bootStarts;
+        EventBus events = daemon.events;
+        LocalModules local = daemon.local;
+        Records records = daemon.records;
+        SharedEntries store = daemon.store;
+        MembershipPublisher processes = context.settings().publisher();
+
+        daemon.add(new WatchdogFeature(context.modules(), context.supervisor()::wanted, board));
+        daemon.add(new ControlFeature(context, board, boots, local, records));
+        daemon.add(new DataFeature(context, board, records));
+        var config = daemon.add(new ConfigFeature(context, board, daemon.pairs, daemon::publish));
+        var cluster = daemon.add(new ClusterFeature(context, board, daemon.listener));
+        var health = daemon.add(new HealthFeature(context, board, local.conditions()));
+        daemon.add(new CoverageFeature(context, board));
+        var status =
+                daemon.add(new MonitoringFeature(context, board, boots, local, records)).status();
+        daemon.add(new DrillFeature(context, board, boots, records, status, health));
+        daemon.add(new ReleaseFeature(context));
+        var drain = daemon.add(new MaintenanceFeature(context, board, boots, local)).drain();
+        daemon.add(new MetricsFeature(processes, local, status, events, health.monitor(), drain));
+        daemon.add(new SnmpFeature(home, events, processes, daemon.dispatcher, status::lastKnown));
+        var web =
+                daemon.add(
+                        new WebFeature(
+                                context.modules(),
+                                context.nodes(),
+                                board,
+                                store,
+                                daemon.dispatcher,
+                                events));
+        daemon.add(
+                new NotificationFeature(
+                        context.client(), board, store, status::lastKnown, web::consoleUrl));
+        var arbiter = daemon.add(new ArbiterFeature(context, board, store));
+        daemon.add(new BackupFeature(context, board, records, store));
+        daemon.add(
+                new InitFeature(context, cluster.topology(), arbiter.changes(), config.changes()));
+        daemon.add(new SupportFeature(home));
+        return web;
+    }
+}

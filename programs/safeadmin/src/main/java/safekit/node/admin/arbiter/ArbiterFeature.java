@@ -1,0 +1,31 @@
+package safekit.node.admin.arbiter;
+
+import safekit.api.catalog.ArbiterOperations;
+import safekit.api.catalog.CompareOperations;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.Feature;
+import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.store.SharedEntries;
+import safekit.node.problem.ProblemBoard;
+
+/** Stores the locks of other nodes' mirrors, and adds and removes arbiters. */
+public record ArbiterFeature(ArbiterChange changes, ProblemBoard board) implements Feature {
+    public ArbiterFeature(DaemonContext context, ProblemBoard board, SharedEntries store) {
+        this(new ArbiterChange(context, new Buckets(context.home(), store)), board);
+    }
+
+    @Override
+    public void register(Handlers handlers) {
+        new LockStore(changes.context().home().arbiter()).register(handlers, board);
+        changes.buckets().register(handlers);
+        handlers.addAction(ArbiterOperations.ADD, changes::add);
+        handlers.add(CompareOperations.ARBITER, changes::compare);
+        handlers.addAction(ArbiterOperations.REMOVE, changes::remove);
+        handlers.addAction(ArbiterOperations.PROBE, _ -> {});
+    }
+
+    @Override
+    public void start() {
+        changes.buckets().start(board);
+    }
+}

@@ -1,0 +1,2 @@
+/** The Prometheus metrics of this node. */
+package safekit.node.admin.metrics;

@@ -1,0 +1,52 @@
+package safekit.node.admin.monitoring;
+
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.Feature;
+import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.proxy.Records;
+import safekit.node.admin.platform.supervision.BootStarts;
+import safekit.node.admin.platform.table.LocalModules;
+import safekit.node.problem.ProblemBoard;
+
+/** Reports status, states, resources, logs and processes. */
+public final class MonitoringFeature implements Feature {
+    private final DaemonContext context;
+    private final ProblemBoard board;
+    private final BootStarts boots;
+    private final LocalModules local;
+    private final Records records;
+    private final StatusHandlers status;
+
+    public MonitoringFeature(
+            DaemonContext context,
+            ProblemBoard board,
+            BootStarts boots,
+            LocalModules local,
+            Records records) {
+        this.context = context;
+        this.board = board;
+        this.boots = boots;
+        this.local = local;
+        this.records = records;
+        status = new StatusHandlers(context, board, local);
+    }
+
+    public StatusHandlers status() {
+        return status;
+    }
+
+    @Override
+    public void register(Handlers handlers) {
+        status.register(handlers);
+        new AcknowledgeHandlers(context.home(), board, status).register(handlers);
+        new StateHandlers(context, records, new SharedStates(context.states()::of))
+                .register(handlers);
+        new LogHandlers(context, records).register(handlers);
+        new ServiceHandlers(context).register(handlers);
+        new WhatIfHandlers(context, records).register(handlers);
+        new UpgradeHandlers(context, boots, local).register(handlers);
+        new ProcessHandlers(context.home()).register(handlers);
+        new HistoryHandlers(context.modules()).register(handlers);
+        new TimelineHandlers(context).register(handlers);
+    }
+}

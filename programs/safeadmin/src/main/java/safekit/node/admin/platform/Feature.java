@@ -1,0 +1,48 @@
+package safekit.node.admin.platform;
+
+import java.io.IOException;
+import safekit.core.ha.farm.MemberTable;
+import safekit.node.admin.platform.operation.Handlers;
+
+/**
+ * A part of safeadmin that the platform does not know. {@link Daemon} calls each method on all
+ * features in the order in which they were added, and closes them in reverse.
+ */
+public interface Feature {
+    /** Adds handlers and guards. */
+    default void register(Handlers handlers) {}
+
+    /** Resumes what a crash has interrupted, before the cluster is loaded or a request arrives. */
+    default void recover() throws IOException {}
+
+    /**
+     * Called when the running modules have been adopted, and before any other one starts.
+     *
+     * @param isNewBoot whether the machine has rebooted since the last safeadmin
+     */
+    default void modulesAdopted(boolean isNewBoot) throws IOException {}
+
+    /** Starts the background work. */
+    default void start() {}
+
+    default void clusterChanged() {}
+
+    /** Another node has joined, left or sent a new table. Must not block. */
+    default void membersChanged() {}
+
+    /** This node has published its modules again. Must not block. */
+    default void modulesChanged() {}
+
+    /** Adds to the table that this node sends to the others. */
+    default MemberTable extend(MemberTable table) throws IOException {
+        return table;
+    }
+
+    /** The module's start waits until this returns. */
+    default void beforeModuleStart(String module) {}
+
+    /** safeadmin is about to stop all modules. */
+    default void beforeShutdown() {}
+
+    default void close() {}
+}
