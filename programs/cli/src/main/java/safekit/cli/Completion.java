@@ -72,7 +72,7 @@ record Completion(Installation installation, LocalDateTime now) {
         for (int at = 0; at < typed.size(); at++) {
             String word = typed.get(at);
             Parameter<?> option = syntax.option(word);
-            int taker = Usage.indexOfTaker(words, word);
+            int taker = Usage.findPositionalParameter(words, word);
             if (option != null) {
                 if (option.type() != Parameter.Type.FLAG && ++at == typed.size()) {
                     return values(option, module);

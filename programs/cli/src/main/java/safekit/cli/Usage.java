@@ -94,7 +94,7 @@ final class Usage {
     private @Nullable String extractModule(List<String> given) {
         if (syntax.acceptsBareModule()) {
             for (int at = 0; at < given.size(); at++) {
-                if (indexOfTaker(syntax.words(), given.get(at)) < 0) {
+                if (findPositionalParameter(syntax.words(), given.get(at)) < 0) {
                     return given.remove(at).strip();
                 }
             }
@@ -173,7 +173,7 @@ final class Usage {
         var values = new LinkedHashMap<String, String>();
         List<Parameter<?>> open = new ArrayList<>(syntax.words());
         for (String word : given) {
-            int index = indexOfTaker(open, word);
+            int index = findPositionalParameter(open, word);
             if (index < 0 && !secrets.options().isEmpty()) {
                 throw wrong(
                         "a word is not expected here (not shown, because it may be a password)");
@@ -196,7 +196,7 @@ final class Usage {
     }
 
     /** The index of the first positional parameter that accepts this word; -1 if none does. */
-    static int indexOfTaker(List<Parameter<?>> parameters, String word) {
+    static int findPositionalParameter(List<Parameter<?>> parameters, String word) {
         for (int index = 0; index < parameters.size(); index++) {
             List<String> keywords = Syntax.keywords(parameters.get(index));
             if (keywords.isEmpty() || match(keywords, word) != null) {

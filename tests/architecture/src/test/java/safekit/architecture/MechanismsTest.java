@@ -102,7 +102,8 @@ class MechanismsTest {
                         .filter(
                                 type ->
                                         type.getName()
-                                                .matches("safekit\\.node\\.admin\\.(?!link\\.).*"))
+                                                .matches(
+                                                        "safekit\\.node\\.admin\\.(?!platform\\.link\\.).*"))
                         .toList();
         assertThat(usersOf("NodeClient.ask", others)).isNotEmpty();
         assertThat(usersOf("LinkConnection\\..*", others)).isEmpty();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import safekit.core.config.delivery.Distribution;
 import safekit.core.config.delivery.Distribution.Step;
-import safekit.core.config.delivery.Held;
+import safekit.core.config.delivery.VersionState;
 import safekit.sim.chance.Draw;
 
 /**
@@ -44,7 +44,7 @@ public final class DeliverySimulation {
     /** One machine with its disk. */
     private static final class Node {
         private final String name;
-        private Held held = Held.settled(0);
+        private VersionState state = VersionState.settled(0);
         private int active;
         private int former;
         private int received;
@@ -63,26 +63,26 @@ public final class DeliverySimulation {
         }
 
         void undo() {
-            active = held.applied() ? former : active;
-            held = Held.settled(held.edition());
+            active = state.applied() ? former : active;
+            state = VersionState.settled(state.committed());
         }
 
         void keep() {
-            held = Held.settled(Math.max(held.offered(), held.edition()));
+            state = VersionState.settled(Math.max(state.offered(), state.committed()));
             decided = false;
         }
 
         void decide() {
-            if (held.offered() != 0) {
-                boolean applied = held.applied();
+            if (state.offered() != 0) {
+                boolean applied = state.applied();
                 keep();
                 decided = applied;
             }
         }
 
-        /** The edition that others can get from it. */
+        /** The version that others can get from it. */
         long told() {
-            return decided ? 0 : held.edition();
+            return decided ? 0 : state.committed();
         }
     }
 
@@ -110,7 +110,7 @@ public final class DeliverySimulation {
         boolean decided = false;
         try {
             var names = there.stream().map(node -> node.name).toList();
-            decided = Distribution.run(names, delivery.giver.name, delivery).refused().isEmpty();
+            decided = Distribution.run(names, delivery.sender.name, delivery).refused().isEmpty();
         } catch (GiverGone gone) {
             if (delivery.number != 0) {
                 unknown.add(delivery.number);
@@ -123,19 +123,19 @@ public final class DeliverySimulation {
 
     /** One configuration on its way. */
     private final class Delivery implements Distribution.Nodes {
-        private final Node giver;
+        private final Node sender;
         private final int content = contents.size();
         private final int interrupted = chance.below(20);
         private int steps;
         private long known;
         private long number;
 
-        Delivery(Node giver) {
-            this.giver = giver;
+        Delivery(Node sender) {
+            this.sender = sender;
         }
 
         @Override
-        public boolean does(String name, Step step) {
+        public boolean perform(String name, Step step) {
             Node node = requireNonNull(nodes.get(name));
             boolean now = steps++ == interrupted;
             if (!node.isReached()) {
@@ -147,15 +147,15 @@ public final class DeliverySimulation {
             return switch (chance.below(6)) {
                 case 0 -> powerOff(node, false, step);
                 case 1 -> powerOff(node, true, step);
-                case 2 -> powerOff(giver, done(node, step), step);
+                case 2 -> powerOff(sender, done(node, step), step);
                 case 3 -> {
-                    node.cut = node != giver;
-                    yield (node == giver) && done(node, step);
+                    node.cut = node != sender;
+                    yield (node == sender) && done(node, step);
                 }
                 case 4 -> {
                     boolean heard = done(node, step);
-                    node.cut = node != giver;
-                    yield (node == giver) && heard;
+                    node.cut = node != sender;
+                    yield (node == sender) && heard;
                 }
                 // It refuses, which is possible until the end.
                 default -> (step == Step.END || step == Step.UNDO) && done(node, step);
@@ -163,28 +163,28 @@ public final class DeliverySimulation {
         }
 
         private boolean powerOff(Node node, boolean after, Step step) {
-            if (after && node != giver) {
+            if (after && node != sender) {
                 boolean _ = done(node, step);
             } else if (!after && step == Step.APPLY) {
                 offer(node, false); // In the middle of it.
             }
             node.up = false;
-            if (node == giver) {
+            if (node == sender) {
                 throw new GiverGone();
             }
             return false;
         }
 
         private void offer(Node node, boolean applied) {
-            String from = node == giver ? "" : giver.name;
-            node.held = new Held(node.held.edition(), number, applied, from);
+            String from = node == sender ? "" : sender.name;
+            node.state = new VersionState(node.state.committed(), number, applied, from);
         }
 
         private boolean done(Node node, Step step) {
             switch (step) {
                 case BEGIN -> {
-                    known = Math.max(known, Math.max(node.held.edition(), node.held.offered()));
-                    if (node == giver) {
+                    known = Math.max(known, Math.max(node.state.committed(), node.state.offered()));
+                    if (node == sender) {
                         node.decide();
                     } else {
                         node.undo();
@@ -193,7 +193,7 @@ public final class DeliverySimulation {
                 case CHECK -> node.received = content;
                 case APPLY -> {
                     if (number == 0) {
-                        number = Held.next(++time, known);
+                        number = VersionState.nextVersion(++time, known);
                         contents.put(number, content);
                     }
                     node.former = node.active;
@@ -216,8 +216,8 @@ public final class DeliverySimulation {
         }
         nodes.values().stream().filter(Node::isReached).forEach(this::turn);
         for (Node node : nodes.values()) {
-            Node giver = nodes.get(node.held.giver());
-            if (node.up && giver != null && !giver.isReached() && chance.oneIn(4)) {
+            Node sender = nodes.get(node.state.sender());
+            if (node.up && sender != null && !sender.isReached() && chance.oneIn(4)) {
                 node.undo(); // The module starts.
             }
         }
@@ -231,16 +231,16 @@ public final class DeliverySimulation {
                 others.put(other.name, other.told());
             }
         }
-        switch (node.held.next(others)) {
-            case Held.Move.Stay _ -> {
+        switch (node.state.decide(others)) {
+            case VersionState.Decision.Wait _ -> {
                 return false;
             }
-            case Held.Move.Keep _ -> node.keep();
-            case Held.Move.Undo _ -> node.undo();
-            case Held.Move.Fetch fetch -> {
+            case VersionState.Decision.Commit _ -> node.keep();
+            case VersionState.Decision.RollBack _ -> node.undo();
+            case VersionState.Decision.Fetch fetch -> {
                 long newest = requireNonNull(others.get(fetch.from()));
                 node.active = requireNonNull(contents.get(newest));
-                node.held = Held.settled(newest);
+                node.state = VersionState.settled(newest);
                 node.decided = false;
             }
         }

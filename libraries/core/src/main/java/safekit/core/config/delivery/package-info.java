@@ -1,5 +1,2 @@
-/**
- * Decides how a module's configuration comes to all its nodes: when it is given out, and when nodes
- * meet again that were off or cut off meanwhile (docs/protocol/orders.md).
- */
+/** Decides how a configuration reaches all nodes or none (docs/design/configuration.md). */
 package safekit.core.config.delivery;

@@ -146,12 +146,12 @@ final class Restore {
         if (state.state().serves()) {
             return true;
         }
-        boolean owesStart = marks.owesStart(module);
+        boolean isRestartPending = marks.isRestartPending(module);
         var status = MonitoringOperations.STATUS.arguments().with(Common.MODULE, module);
         for (ClusterStatus.Module each : handlers.invoke(status, call).modules()) {
             for (ClusterStatus.Instance instance : each.nodes()) {
                 if (Set.of("PRIM", "ALONE", "SECOND").contains(instance.state())
-                        || (instance.state().equals("WAIT") && !owesStart)) {
+                        || (instance.state().equals("WAIT") && !isRestartPending)) {
                     throw new CommandFailed(
                                     Code.CONFLICT,
                                     "%s is started, and this node is not its primary"
@@ -170,7 +170,7 @@ final class Restore {
             }
         }
         requireUnused(module);
-        return owesStart;
+        return isRestartPending;
     }
 
     /**
@@ -241,7 +241,7 @@ final class Restore {
                 marks.blockStart(module, backup.id());
             }
             if (runs) {
-                marks.oweStart(module);
+                marks.markRestartPending(module);
                 onReachableNodes(ControlOperations.MODULE_STOP, ModuleState.STOP, call);
             }
             handlers.runGuards(ReplicationOperations.RFS_OPEN, call); // This ends a drill.

@@ -22,7 +22,7 @@ import safekit.node.problem.ProblemBoard;
 /**
  * Records how far a restore into a module has come, and reports one that was interrupted. The file
  * {@link ModuleHome#restoring} keeps the module from starting. A shared entry tells both nodes that
- * the restore has stopped the module and owes its start. Thread-safe.
+ * the restore has stopped the module and must start it again. Thread-safe.
  */
 final class RestoreMarks implements ProblemBoard.Source {
     private static final System.Logger LOG = System.getLogger(RestoreMarks.class.getName());
@@ -88,13 +88,13 @@ final class RestoreMarks implements ProblemBoard.Source {
     }
 
     /** The other node must know it before the stop, in case this one loses power. */
-    void oweStart(String module) throws IOException, CommandFailed {
+    void markRestartPending(String module) throws IOException, CommandFailed {
         store.recordRestoringNode(module, mirrors.ownNode());
         Map<String, String> _ =
                 store.entries().exchangeWithAll(); // A node that is down catches up.
     }
 
-    boolean owesStart(String module) throws CommandFailed {
+    boolean isRestartPending(String module) throws CommandFailed {
         return mirrors.ownNode().equals(store.restoringNode(module));
     }
 

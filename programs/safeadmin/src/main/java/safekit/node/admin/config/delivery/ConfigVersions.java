@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import safekit.core.config.delivery.Held;
+import safekit.core.config.delivery.VersionState;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.config.archive.ModuleArchive;
 import safekit.node.admin.platform.module.ConfigSignature;
@@ -87,13 +87,13 @@ public record ConfigVersions(Modules modules) {
         return nodes.isEmpty() ? List.of() : List.of(nodes.split(",", -1));
     }
 
-    /** What this node holds of the module's versions. */
-    public Held held(String module) throws IOException {
+    public VersionState state(String module) throws IOException {
         long version = number(read(module, VERSION));
         Offer offer = offer(module);
         return offer == null || offer.number() == 0
-                ? Held.settled(version)
-                : new Held(version, offer.number(), isApplied(module, offer), offer.sender());
+                ? VersionState.settled(version)
+                : new VersionState(
+                        version, offer.number(), isApplied(module, offer), offer.sender());
     }
 
     /** Whether the offered configuration is the active one. */
@@ -223,7 +223,7 @@ public record ConfigVersions(Modules modules) {
      *
      * @param greatest the highest version number that the other nodes report
      */
-    public void decidedHere(String module, long greatest) throws IOException {
+    public void changedLocally(String module, long greatest) throws IOException {
         Map<String, String> values = read(module, VERSION);
         long number = Math.max(number(values), greatest);
         if (number != 0 && (!isAvailable(module) || greatest > number(values))) {

@@ -12,7 +12,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.config.DeliveryBegun;
 import safekit.api.config.DeliveryOutcome;
-import safekit.core.config.delivery.Held;
+import safekit.core.config.delivery.VersionState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.config.archive.History;
@@ -86,9 +86,9 @@ public final class DeliveryReceiver {
 
     private void recover(String module) throws IOException {
         ConfigVersions.Offer offer = versions.offer(module);
-        switch (versions.held(module).next(Map.of())) {
-            case Held.Move.Keep _ -> commit(module);
-            case Held.Move.Undo _ -> {
+        switch (versions.state(module).decide(Map.of())) {
+            case VersionState.Decision.Commit _ -> commit(module);
+            case VersionState.Decision.RollBack _ -> {
                 files(module).putBack(offer != null && offer.fresh());
                 versions.drop(module);
             }
@@ -112,7 +112,7 @@ public final class DeliveryReceiver {
                         .mapToLong(table -> table.configVersions().getOrDefault(module, 0L))
                         .max()
                         .orElse(0);
-        versions.decidedHere(module, highest);
+        versions.changedLocally(module, highest);
         publish.run();
     }
 
@@ -129,7 +129,7 @@ public final class DeliveryReceiver {
         String module = Modules.valid(step.module());
         reservations.add(module, reservation);
         Files.deleteIfExists(archive(module));
-        Held held = versions.held(module);
+        VersionState state = versions.state(module);
         if (reservation.sender.isEmpty()) {
             overrule(module);
         } else {
@@ -137,7 +137,7 @@ public final class DeliveryReceiver {
         }
         // An old release would show the number to its administrator.
         return new DeliveryBegun(
-                reservation.isLegacy ? null : Math.max(held.edition(), held.offered()));
+                reservation.isLegacy ? null : Math.max(state.committed(), state.offered()));
     }
 
     /** Stores a piece of the {@code .safe} file. */
@@ -267,7 +267,7 @@ public final class DeliveryReceiver {
     }
 
     public DeliveryOutcome outcome(String module) throws IOException, CommandFailed {
-        long version = versions.held(Modules.valid(module)).edition();
+        long version = versions.state(Modules.valid(module)).committed();
         return new DeliveryOutcome(version, reservations.find(module) != null);
     }
 
@@ -312,7 +312,7 @@ public final class DeliveryReceiver {
     /** A text that changes whenever a delivery of the module begins, advances or ends. */
     String stage(String module) throws IOException {
         Reservation begun = reservations.find(module);
-        return (begun == null ? "" : begun.id) + versions.held(module);
+        return (begun == null ? "" : begun.id) + versions.state(module);
     }
 
     /** The sender of the delivery in progress: empty for this node, null if there is none. */

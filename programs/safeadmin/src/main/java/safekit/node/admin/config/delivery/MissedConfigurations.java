@@ -23,7 +23,7 @@ import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.DeliveryOperations;
 import safekit.api.config.DeliveryOutcome;
-import safekit.core.config.delivery.Held;
+import safekit.core.config.delivery.VersionState;
 import safekit.core.ha.farm.MemberTable;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.concurrent.Deadline;
@@ -199,8 +199,8 @@ public final class MissedConfigurations {
         }
         String seen = deliveries.stage(module);
         String begun = deliveries.sender(module);
-        Held held = versions.held(module);
-        String sender = begun == null ? held.giver() : begun;
+        VersionState state = versions.state(module);
+        String sender = begun == null ? state.sender() : begun;
         if (begun != null && begun.isEmpty()) {
             return true; // This node is the sender.
         }
@@ -215,17 +215,17 @@ public final class MissedConfigurations {
                 return false;
             }
             others.put(sender, outcome.version());
-            if (held.offered() == 0) {
+            if (state.offered() == 0) {
                 settle(module, seen, false); // It ended before the files came.
             }
         }
-        switch (held.next(others)) {
-            case Held.Move.Stay _ -> {
+        switch (state.decide(others)) {
+            case VersionState.Decision.Wait _ -> {
                 return true;
             }
-            case Held.Move.Keep _ -> settle(module, seen, true);
-            case Held.Move.Undo _ -> settle(module, seen, false);
-            case Held.Move.Fetch fetch -> fetch(module, fetch.from(), sessions);
+            case VersionState.Decision.Commit _ -> settle(module, seen, true);
+            case VersionState.Decision.RollBack _ -> settle(module, seen, false);
+            case VersionState.Decision.Fetch fetch -> fetch(module, fetch.from(), sessions);
         }
         return false; // There may be a newer one.
     }

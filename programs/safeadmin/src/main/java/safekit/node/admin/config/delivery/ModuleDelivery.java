@@ -26,7 +26,7 @@ import safekit.api.catalog.ModuleOperations;
 import safekit.api.config.ExportedModule;
 import safekit.core.config.delivery.Distribution;
 import safekit.core.config.delivery.Distribution.Step;
-import safekit.core.config.delivery.Held;
+import safekit.core.config.delivery.VersionState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.xml.XmlBytes;
@@ -165,7 +165,7 @@ public record ModuleDelivery(DaemonContext context) {
         if (result.refused().isEmpty()) {
             return;
         }
-        for (String node : result.untold()) {
+        for (String node : result.unreached()) {
             call.warn(
                     "%s does not answer: it goes back to what it had when it hears this node again"
                             .formatted(node));
@@ -270,7 +270,7 @@ public record ModuleDelivery(DaemonContext context) {
         }
 
         @Override
-        public boolean does(String node, Step step) {
+        public boolean perform(String node, Step step) {
             DeliverySteps on = steps.get(node);
             if (on == null || (call.isCancelled() && step != Step.END && step != Step.UNDO)) {
                 return false;
@@ -286,7 +286,8 @@ public record ModuleDelivery(DaemonContext context) {
                 }
                 case CHECK -> {
                     if (version == 0) {
-                        version = Held.next(System.currentTimeMillis(), highestKnown);
+                        version =
+                                VersionState.nextVersion(System.currentTimeMillis(), highestKnown);
                     }
                     var request = isRecipient ? DeliveryOperations.CHECK : DeliveryOperations.HOLD;
                     yield (isHere || on.send(content))
