@@ -48,7 +48,7 @@ public final class MaintenanceFeature implements Feature {
     }
 
     @Override
-    public void modulesAdopted(boolean isNewBoot) throws IOException {
+    public void beforeBootStarts(boolean isNewBoot) throws IOException {
         keeper.start(boots, isNewBoot);
     }
 

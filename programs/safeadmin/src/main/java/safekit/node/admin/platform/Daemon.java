@@ -222,13 +222,14 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
         boolean boot = bootMark.isNewBoot();
         supervisor.adopt(boot);
         adopted = true;
+        features.forEach(Feature::modulesAdopted);
 
         peerEvents.start();
         moduleEvents.adoptionDone();
         publish();
         bootStarts.findPending(boot, bootMark.exists());
         for (Feature feature : features) {
-            feature.modulesAdopted(boot);
+            feature.beforeBootStarts(boot);
         }
         bootMark.set();
         bootStarts.begin();

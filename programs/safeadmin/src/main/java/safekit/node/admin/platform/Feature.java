@@ -15,12 +15,15 @@ public interface Feature {
     /** Resumes what a crash has interrupted, before the cluster is loaded or a request arrives. */
     default void recover() throws IOException {}
 
+    /** The module processes of the previous safeadmin are known from now on. */
+    default void modulesAdopted() {}
+
     /**
-     * Called when the running modules have been adopted, and before any other one starts.
+     * The automatic starts are planned, and can still be cancelled.
      *
      * @param isNewBoot whether the machine has rebooted since the last safeadmin
      */
-    default void modulesAdopted(boolean isNewBoot) throws IOException {}
+    default void beforeBootStarts(boolean isNewBoot) throws IOException {}
 
     /** Starts the background work. */
     default void start() {}

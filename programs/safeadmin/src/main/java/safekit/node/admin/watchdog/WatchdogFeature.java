@@ -63,7 +63,7 @@ public final class WatchdogFeature implements Feature {
     }
 
     @Override
-    public void modulesAdopted(boolean isNewBoot) {
+    public void modulesAdopted() {
         task.start();
     }
 
