@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * Applies a configuration on all of several nodes, or on none. The sender applies it last, which is
- * the commit point. An interrupted node finds out the outcome later ({@link VersionState}).
+ * the commit point. If it is no recipient, the first END commits. An interrupted node finds out the
+ * outcome later ({@link VersionState}).
  */
 public final class Distribution {
     private Distribution() {}
