@@ -36,7 +36,7 @@ final class BalancerThread {
     }
 
     void run(Task task) {
-        thread.execute(() -> runGuarded(task));
+        schedule(() -> runGuarded(task), 0);
     }
 
     void every(long millis, Task task) {
@@ -71,17 +71,17 @@ final class BalancerThread {
                         if (done) {
                             whenDone.run();
                         } else {
-                            scheduleRetry(() -> when(condition, whenDone, deadline));
+                            schedule(() -> when(condition, whenDone, deadline), POLL_MILLIS);
                         }
                     }
                 });
     }
 
-    private void scheduleRetry(Runnable retry) {
+    private void schedule(Runnable task, long delayMillis) {
         try {
-            var _ = thread.schedule(retry, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = thread.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException closed) {
-            // FarmTraffic registers pending waits again with the next balancer.
+            // The next balancer has its own link, and FarmTraffic registers pending waits with it.
         }
     }
 

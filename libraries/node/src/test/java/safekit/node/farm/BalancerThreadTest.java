@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -50,5 +51,17 @@ class BalancerThreadTest {
                 () -> done.complete(true),
                 Deadline.after(Duration.ZERO));
         assertThat(done.get()).isTrue();
+    }
+
+    /** When the cluster changes, the old link can deliver a view after its balancer was closed. */
+    @Test
+    void a_task_after_the_close_is_discarded() {
+        var closed = new BalancerThread(_ -> {});
+        var ran = new AtomicBoolean();
+        closed.close();
+
+        closed.run(() -> ran.set(true));
+
+        assertThat(ran).isFalse();
     }
 }
