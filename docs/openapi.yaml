@@ -6162,7 +6162,7 @@ paths:
                   description: Keep what init has changed in the application's configuration files, such as a password
                 force:
                   type: boolean
-                  description: Go on although another node is unreachable or may have newer data
+                  description: Continue if another node is unreachable or may have newer data
                 dryRun:
                   type: boolean
                   description: Check only, and change nothing

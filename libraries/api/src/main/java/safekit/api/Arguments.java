@@ -29,7 +29,7 @@ public final class Arguments<R extends Result> {
             if (sign < 0) {
                 throw new CommandFailed(
                         Problem.Code.INVALID_ARGUMENT,
-                        "'" + word + "' is no option, expected name=value");
+                        "'" + word + "' is not an option, expected name=value");
             }
             values.put(word.substring(0, sign), word.substring(sign + 1));
         }

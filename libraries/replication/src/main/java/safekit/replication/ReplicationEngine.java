@@ -52,7 +52,7 @@ import safekit.replication.verification.Verifications;
  * decides which node is primary.
  */
 public final class ReplicationEngine implements AutoCloseable {
-    private static final String DIVERGED = "the secondary cannot be told what was done";
+    private static final String DIVERGED = "a change cannot be sent to the secondary";
     private static final long TICK_MILLIS = 200;
 
     private final ReplicationSettings settings;

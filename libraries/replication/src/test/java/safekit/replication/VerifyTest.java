@@ -187,13 +187,13 @@ class VerifyTest {
     void only_a_secondary_verifies_and_the_end_of_the_session_ends_it() throws Exception {
         try (var pair = pair()) {
             assertThat(pair.primary.replication.inquiries().verify(false))
-                    .contains("does not follow");
+                    .contains("is not connected to a primary");
             assertThat(pair.secondary.replication.inquiries().verify(false)).isEmpty();
             pair.secondary.replication.endSession();
             Verification view = pair.secondary.replication.inquiries().verification(0);
             assertThat(view.phase()).isEqualTo(Verification.Phase.DONE);
             assertThat(pair.secondary.replication.inquiries().verify(false))
-                    .contains("does not follow");
+                    .contains("is not connected to a primary");
         }
     }
 }

@@ -91,7 +91,7 @@ final class Commands {
                 String.join(" ", arguments.subList(0, Math.min(known + 1, arguments.size())));
         if (known == arguments.size()) {
             return new UsageError(
-                    "'%s' needs a word more: %s".formatted(typed, quoted(names(family(typed)))));
+                    "'%s' needs a subcommand: %s".formatted(typed, quoted(names(family(typed)))));
         }
         List<String> names = names(forPeople());
         List<String> longer =

@@ -230,7 +230,7 @@ public final class Main {
     private static int upgrade(Path socket, List<String> words)
             throws UsageError, IOException, Client.NotRunning {
         if (words.stream().anyMatch(each -> each.startsWith("nodes="))) {
-            throw new UsageError("upgrade concerns all nodes: give it without -H");
+            throw new UsageError("upgrade applies to all nodes: run it without -H");
         }
         var run =
                 new UpgradeRun(

@@ -77,7 +77,7 @@ final class OnNodes {
         }
         List<String> command = arguments.subList(2, arguments.size());
         if (command.getFirst().equals("-p")) {
-            throw new UsageError("-p shows the environment of this node only, so without -H");
+            throw new UsageError("-p shows the environment of this node only, so omit -H");
         }
         return command;
     }

@@ -105,7 +105,7 @@ final class Questions {
             }
             if (line == null && !made) {
                 System.err.println(
-                        "Error: nobody answers, and nothing is changed: give all answers as"
+                        "Error: no input, so nothing is changed: give all answers as"
                                 + " options, with --yes");
                 return Main.FAILURE;
             }

@@ -127,7 +127,7 @@ final class UpgradeRun {
             out.print("Type yes to begin: ");
             out.flush();
             if (!"yes".equalsIgnoreCase(String.valueOf(answers.readLine()).strip())) {
-                out.println("Nothing is changed. Scripts say: safekit upgrade run --yes");
+                out.println("Nothing is changed. In a script, use: safekit upgrade run --yes");
                 return Main.FAILURE;
             }
         }
@@ -177,7 +177,7 @@ final class UpgradeRun {
                 return end;
             }
             if (!(step instanceof Step.Settle) && !done.add(step.text())) {
-                throw failed(step, "it was done already, and something took it back");
+                throw failed(step, "this step was completed, but has been undone since");
             }
             log(step.text());
             execute(step);
@@ -234,7 +234,7 @@ final class UpgradeRun {
                 last = progress + now;
                 since = clock.nanos();
             } else if (clock.nanos() - since > progress.timeout().toNanos()) {
-                throw failed(step, "it has not had its effect");
+                throw failed(step, "it has not taken effect");
             }
             clock.pass();
         }
@@ -272,7 +272,7 @@ final class UpgradeRun {
             states.add("  " + each.node() + ": " + state);
         }
         return new Failed(
-                "Stopped at \"%s\": %s%n%s%nWhat is wrong: safekit status, and on that node: journalctl -u safeadmin -n 50%nOnce it is repaired, this goes on from here: safekit upgrade run"
+                "Stopped at \"%s\": %s%n%s%nTo diagnose: safekit status, and on that node: journalctl -u safeadmin -n 50%nWhen the cause is fixed, resume with: safekit upgrade run"
                         .formatted(step.text(), why, String.join("\n", states)));
     }
 

@@ -121,7 +121,7 @@ class CommandLineTest {
                 .isEqualTo(
                         "Error: there is no command 'module lst'; did you mean 'module list'?\n");
         assertThat(safekit("module").err())
-                .startsWith("Error: 'module' needs a word more: 'module start', ")
+                .startsWith("Error: 'module' needs a subcommand: 'module start', ")
                 .contains("'module install', ");
         assertThat(safekit("xyzzy").err())
                 .isEqualTo("Error: there is no command 'xyzzy'; safekit help lists all\n");

@@ -145,8 +145,8 @@ class UpgradeRunTest {
         assertThat(printed())
                 .isEqualTo(
                         """
-                        node1 runs SafeKit 1, installed is 2
-                        node2 runs SafeKit 1, installed is 2
+                        node1 runs SafeKit 1, but has 2 installed
+                        node2 runs SafeKit 1, but has 2 installed
                           1. node2: restart of safeadmin
                           2. db: swap, the application moves from node1 to node2
                           3. node1: restart of safeadmin

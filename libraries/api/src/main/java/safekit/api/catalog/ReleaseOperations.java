@@ -31,7 +31,7 @@ public final class ReleaseOperations {
     public static final Parameter<Boolean> FORCE =
             Parameter.flag("force")
                     .asOption("--force")
-                    .described("go on although another node is unreachable or may have newer data");
+                    .described("continue if another node is unreachable or may have newer data");
     public static final Parameter<Boolean> YES =
             Parameter.flag("yes")
                     .asOption("--yes")

@@ -49,7 +49,7 @@ public record UpgradePlan(
         for (Node each : nodes) {
             out.line(
                     each.failure() == null
-                            ? "%s runs SafeKit %s, installed is %s"
+                            ? "%s runs SafeKit %s, but has %s installed"
                                     .formatted(each.name(), each.running(), each.installed())
                             : "%s is not known: %s".formatted(each.name(), each.failure()));
         }

@@ -60,7 +60,7 @@ final class UserFile {
             throw new InvalidLine(
                     NAME,
                     number,
-                    "the password of %s is no bcrypt or apr1 hash (htpasswd -B writes one)"
+                    "the password of %s is not a bcrypt or apr1 hash (htpasswd -B writes one)"
                             .formatted(user));
         }
     }

@@ -58,7 +58,7 @@ enum FileSystem {
         long room = Scratch.mine().structure();
         int result = AttributeCalls.space(descriptor, room);
         return result < 0
-                ? "its file system says nothing of itself: errno " + -result
+                ? "its file system cannot be identified: errno " + -result
                 : problemOfType(Memory.longAt(room));
     }
 

@@ -66,14 +66,14 @@ public record Machine(String kernel, boolean fuse, boolean control) {
                     new Lack(
                             true,
                             "/dev/fuse cannot be opened",
-                            "a replicated directory is a FUSE mount while its module serves",
+                            "a replicated directory is a FUSE mount while the node is primary",
                             "modprobe fuse; a container must be given the device"));
         } else if (!control) {
             lacks.add(
                     new Lack(
                             false,
                             "connections of FUSE mounts cannot be ended in /sys/fs/fuse/connections",
-                            "when a module hangs, programs that wait for its files may stay until the machine restarts",
+                            "when a module hangs, programs that wait for its files may hang until the machine restarts",
                             "mount it writable, or give this container CAP_SYS_ADMIN"));
         }
         return lacks;

@@ -37,7 +37,7 @@ public final class WriteProtection {
         }
         if (top != null && top.fuse()) {
             throw new IOException(
-                    "no fence over " + directory + ": it is served by a " + top.type() + " mount");
+                    "cannot protect " + directory + ": it is served by a " + top.type() + " mount");
         }
         int tree = MountCalls.cloneTree(directory);
         try {

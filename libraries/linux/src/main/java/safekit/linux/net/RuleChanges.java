@@ -35,7 +35,7 @@ public final class RuleChanges implements AutoCloseable {
         ByteBuffer answer = netlink.ask("number of rule changes", GET_GENERATION, any);
         byte[] number = NetlinkAttributes.read(answer, HEADER).bytes(GENERATION);
         if (number == null || number.length < 4) {
-            throw new IOException("the kernel does not say how often the rules changed");
+            throw new IOException("the kernel does not report how often the rules changed");
         }
         return ByteBuffer.wrap(number).order(ByteOrder.BIG_ENDIAN).getInt();
     }

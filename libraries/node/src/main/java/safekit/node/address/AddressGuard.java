@@ -140,7 +140,7 @@ final class AddressGuard {
             restored.removeFirst();
         }
         if (restored.size() >= MAX_RESTORES) {
-            throw new IOException(address + " is removed again and again");
+            throw new IOException(address + " keeps being removed");
         }
         boolean _ = address.setFor(lease.lifetime());
         if (!expired) {
@@ -151,7 +151,7 @@ final class AddressGuard {
                 expired
                         ? "the virtual IP address %s expired while the module was unresponsive,"
                                 + " and has been restored"
-                        : "another program had removed the virtual address %s: it is here again";
+                        : "another program had removed the virtual address %s: it has been restored";
         String host = address.address().getHostAddress();
         log.accept(Message.PRINT_EVENT.line(what.formatted(host)).from("vipplug"));
     }

@@ -281,7 +281,7 @@ public final class VirtualAddresses implements Addresses {
                 String host = virtual.address().host();
                 InetAddress address = resolved.get(host);
                 if (address == null) {
-                    throw new IOException("no name server tells the address of " + host);
+                    throw new IOException("cannot resolve the host name " + host);
                 }
                 var link =
                         group.name().isEmpty()

@@ -142,7 +142,7 @@ public final class ClusterChecks {
                     findings.warning(
                             node.source().of("addr"),
                             "%s cannot be resolved now".formatted(node.address().host()),
-                            "this node does not speak with '%s' in the lan '%s' before it can"
+                            "this node cannot contact '%s' on the lan '%s' until then"
                                     .formatted(node.name(), lan.name()),
                             "IP addresses do not depend on other servers");
                 }

@@ -227,7 +227,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
         }
         if (!membership.isRecent(from, part.counter())) {
             throw new Refused(
-                    Refusal.Reason.REPLAYED, "what node %d said is repeated".formatted(from));
+                    Refusal.Reason.REPLAYED, "a message of node %d was replayed".formatted(from));
         }
         if (exchange.onMessage(from, part, System.nanoTime())) {
             MemberTable before = others.get(part.about());

@@ -78,7 +78,7 @@ public final class FarmTraffic {
             FarmTables.check(SharedNetwork.of(setup));
         } catch (IOException refused) {
             throw new IOException(
-                    "this machine cannot share out the traffic of virtual addresses: "
+                    "this machine cannot balance the traffic of virtual addresses: "
                             + refused.getMessage(),
                     refused);
         }

@@ -117,7 +117,7 @@ final class KernelRules {
             Loaded rules = loaded.get(network.table());
             if (link != null && link.ethernet()) {
                 if (rules == null || rules.index() != link.index()) {
-                    return "interface " + link.name() + " is there anew";
+                    return "interface " + link.name() + " was recreated";
                 }
                 if (!rules.plan().equals(network.plan(link))) {
                     return "the addresses of interface " + link.name() + " changed";

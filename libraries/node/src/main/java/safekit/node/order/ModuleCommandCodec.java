@@ -36,7 +36,7 @@ public final class ModuleCommandCodec {
     /** Reads the words of a request; throws IllegalArgumentException in plain words. */
     public static ModuleCommand read(List<String> words) {
         if (words.size() < FEWEST) {
-            throw new IllegalArgumentException("the verb " + words + " needs more words");
+            throw new IllegalArgumentException("the command " + words + " needs more arguments");
         }
         var order =
                 new ModuleCommand(

@@ -74,7 +74,7 @@ public record OrphanedScript(Path file) {
                         file, () -> Files.writeString(file, identity.print() + "\n"));
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "the running script is not noted: {0}", e);
+            LOG.log(System.Logger.Level.WARNING, "the running script cannot be recorded: {0}", e);
         }
     }
 
@@ -83,7 +83,7 @@ public record OrphanedScript(Path file) {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "a script that ended remains noted: {0}", e);
+            LOG.log(System.Logger.Level.WARNING, "a script that ended is still recorded: {0}", e);
         }
     }
 

@@ -68,7 +68,7 @@ public final class GenerationFile implements AutoCloseable {
             case GenerationSlots.Newest found -> found;
             case GenerationSlots.Unusable(String sentence) ->
                     throw new IOException(
-                            "%s: what this node knows of its data cannot be trusted (%s)"
+                            "%s: this node's generation record cannot be trusted (%s)"
                                     .formatted(file, sentence));
         };
     }

@@ -70,7 +70,7 @@ public final class ServiceManager {
         try {
             LocalDatagram.send(socket, what.getBytes(StandardCharsets.UTF_8));
         } catch (CallFailed e) {
-            LOG.log(System.Logger.Level.WARNING, "systemd was not told {0}: {1}", what, e);
+            LOG.log(System.Logger.Level.WARNING, "cannot notify systemd of {0}: {1}", what, e);
         }
     }
 }

@@ -78,7 +78,7 @@ public final class PublicPages implements AutoCloseable {
             server = opened;
         } catch (IOException refused) {
             if (!failureLogged) {
-                String reason = refused instanceof BindException ? "it is taken" : "" + refused;
+                String reason = refused instanceof BindException ? "it is in use" : "" + refused;
                 LOG.log(System.Logger.Level.ERROR, "port {0} is not served yet: {1}", port, reason);
                 failureLogged = true;
             }

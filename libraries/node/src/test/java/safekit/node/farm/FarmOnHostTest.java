@@ -135,7 +135,7 @@ class FarmOnHostTest {
                 RealFarm.config("vmac_invisible\" addr=\"no address at all")
                         .replaceAll("<virtual_addr addr=.fd77.*>", "");
         assertThatThrownBy(() -> server.check(broken))
-                .hasStackTraceContaining("cannot share out the traffic");
+                .hasStackTraceContaining("cannot balance the traffic");
     }
 
     @Test
@@ -173,7 +173,7 @@ class FarmOnHostTest {
                         "Load balancing restored: another program removed or changed the rules of"
                                 + " safekit_web_0",
                         "Load balancing restored: address 10.77.0.100 was removed",
-                        "Load balancing restored: interface eth0 is there anew");
+                        "Load balancing restored: interface eth0 was recreated");
     }
 
     private boolean answers(int client) throws Exception {

@@ -33,7 +33,7 @@ public record ChangeTranslator(TreeAccess tree, Sender sender) {
      */
     Operation of(FileChange changed, ChangeLocks.PendingChange pending) throws IOException {
         if (changed.change().uncertain) {
-            throw new IOException("a change was made in part");
+            throw new IOException("a change was only partly applied");
         }
         FileId victim = pending.victim;
         Operation operation =

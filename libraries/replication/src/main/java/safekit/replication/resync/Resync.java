@@ -114,7 +114,7 @@ public final class Resync {
         report.cannotReplicate(why);
         if (!why.equals(lastFailure)) {
             lastFailure = why;
-            report.warn("The copy between the two nodes ended, and begins anew: " + why);
+            report.warn("The resync was interrupted and will restart: " + why);
         }
         link.close("the reintegration failed: " + why);
     }
@@ -282,7 +282,7 @@ public final class Resync {
         try {
             long deadline = System.nanoTime() + settings.lockTimeoutNanos();
             while (session == sessionId && logs.size() < 2) {
-                requireInTime(sender.await(deadline), "the receiver's logs did not come");
+                requireInTime(sender.await(deadline), "the receiver's logs did not arrive");
             }
             if (session != sessionId) {
                 throw new Cancelled();

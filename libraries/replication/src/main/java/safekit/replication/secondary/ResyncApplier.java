@@ -189,7 +189,7 @@ final class ResyncApplier {
         }
         DirectoryCursor ours = own;
         if (ours == null || !ours.of(directory)) {
-            throw new IOException("a listing goes on that has not begun");
+            throw new IOException("a listing continues that was never started");
         }
         var listed = new TreeSet<Name>();
         listing.entries().forEach(entry -> listed.add(entry.name()));

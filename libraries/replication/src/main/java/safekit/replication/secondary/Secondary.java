@@ -119,7 +119,7 @@ public final class Secondary {
         try {
             tree.path(file).ifPresent(report::brought);
         } catch (IOException unnamed) {
-            report.note("a file is copied whose name cannot be told: " + unnamed.getMessage());
+            report.note("the name of a copied file is unknown: " + unnamed.getMessage());
         }
     }
 

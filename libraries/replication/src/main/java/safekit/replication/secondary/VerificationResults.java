@@ -94,7 +94,7 @@ public final class VerificationResults {
 
     /** Called when the session has ended, so that the verification cannot continue. */
     public synchronized void abort() {
-        done(number, 0, 0, "the two nodes parted");
+        done(number, 0, 0, "the nodes were disconnected");
     }
 
     /** What the verification has found so far, with the differences from this number on. */

@@ -76,7 +76,7 @@ public final class ConnectAttempt {
                 }
             }
         } catch (IOException over) {
-            notes.accept("a call was over already: " + over.getMessage());
+            notes.accept("a connection was already closed: " + over.getMessage());
         }
         close();
     }

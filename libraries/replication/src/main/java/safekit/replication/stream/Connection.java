@@ -111,7 +111,7 @@ public final class Connection {
     public synchronized void accepted(Handshake handshake) {
         if (!handshake.isLaterThan(lastCalled)) {
             traffic.refused();
-            newLink(handshake).close("a later call is here already");
+            newLink(handshake).close("a newer connection already exists");
             return;
         }
         lastCalled = handshake.called();
@@ -181,7 +181,7 @@ public final class Connection {
     private synchronized boolean useIfWanted(long attemptId, Handshake handshake) {
         if (!isCurrentAttempt(attemptId)) {
             traffic.refused();
-            newLink(handshake).close("not wanted any more");
+            newLink(handshake).close("no longer needed");
             return false;
         }
         acceptedAttempt = attemptId;

@@ -52,14 +52,14 @@ final class WaitingConnections {
             throws IOException, Refused {
         if (!handshake.lane().besides(before.lane())) {
             if (!handshake.isLaterThan(before.called())) {
-                throw new Refused(Refusal.Reason.REPLAYED, "a later call is here already");
+                throw new Refused(Refusal.Reason.REPLAYED, "a newer connection already exists");
             }
             close(waiting);
             waiting.clear();
         }
         int place = handshake.lane().place();
         if (waiting.stream().anyMatch(one -> one.handshake.lane().place() == place)) {
-            throw new Refused(Refusal.Reason.REPLAYED, "connection " + place + " is here already");
+            throw new Refused(Refusal.Reason.REPLAYED, "connection " + place + " already exists");
         }
     }
 

@@ -30,7 +30,7 @@ public record FailureMessages(TreeAccess tree, IntFunction<String> directories) 
      */
     public String of(Throwable failure) {
         if (failure instanceof NoSuchFileException) {
-            return "a replicated file is gone that should be there";
+            return "a replicated file is unexpectedly missing";
         }
         if (!(failure instanceof FileFailed failed)) {
             return "" + failure.getMessage();
@@ -68,7 +68,7 @@ public record FailureMessages(TreeAccess tree, IntFunction<String> directories) 
         return path
                 + " has the flag "
                 + FileFlags.words(flags)
-                + " here (chattr): the replication changes it all the same, an application cannot";
+                + " here (chattr): replication still changes it, but an application cannot";
     }
 
     /**

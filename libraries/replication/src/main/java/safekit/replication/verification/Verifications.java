@@ -53,7 +53,7 @@ public final class Verifications {
      */
     public String request(@Nullable Link link, long session, boolean slow) {
         if (session == 0 || link == null) {
-            return "this node does not follow a primary";
+            return "this node is not connected to a primary";
         }
         long number = found.begin(slow);
         if (number == 0) {

@@ -175,7 +175,7 @@ abstract class EffectExecutor implements RuleEvaluator.Wanted {
         if (waiting != null) {
             waiting.accept(error);
         } else if (!error.isEmpty()) {
-            parts.journal().trace("an order was refused: " + error);
+            parts.journal().trace("a command was refused: " + error);
         }
     }
 }

@@ -133,7 +133,7 @@ final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Mac
                 traffic.drop();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("a virtual address cannot be given up", e);
+            throw new UncheckedIOException("a virtual address cannot be removed", e);
         }
     }
 

@@ -287,7 +287,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         try {
             generationFile.write(generation);
         } catch (IOException e) {
-            throw new UncheckedIOException("the tuple cannot be written", e);
+            throw new UncheckedIOException("the generation record cannot be written", e);
         }
     }
 
@@ -299,7 +299,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         try {
             addresses.drop();
         } catch (IOException e) {
-            throw new UncheckedIOException("a virtual address cannot be given up", e);
+            throw new UncheckedIOException("a virtual address cannot be removed", e);
         }
     }
 

@@ -142,7 +142,7 @@ final class Requests {
 
     static String word(List<String> words, int index) {
         if (words.size() <= index) {
-            throw new IllegalArgumentException("the verb " + words + " needs more words");
+            throw new IllegalArgumentException("the command " + words + " needs more arguments");
         }
         return words.get(index);
     }
@@ -204,7 +204,7 @@ final class Requests {
         DisplayState shown = module.executor().shown();
         if (shown.state() == ModuleState.STOP || !module.executor().settled()) {
             return Answer.error(
-                    "the module is %s and runs scripts: try again when they are over"
+                    "the module is %s and is running scripts: try again when they finish"
                             .formatted(shown));
         }
         try {
@@ -255,7 +255,7 @@ final class Requests {
     /** Shows the new position of a switch in its resource and in the log. */
     static void show(ModuleParts parts, String name, String value) {
         if (!value.equals("on") && !value.equals("off")) {
-            throw new IllegalArgumentException(name + " is on or off, found: " + value);
+            throw new IllegalArgumentException(name + " must be on or off, found: " + value);
         }
         parts.board().set("usersetting." + name, value, "safekit");
         parts.journal().write(Message.RESOURCE_SET.line("usersetting." + name, value, "safekit"));

@@ -107,7 +107,7 @@ final class SyncWatch {
         try {
             stored.put(Map.of(LAST, Long.toString(lastSync)));
         } catch (IOException full) {
-            String why = "the date of the last synchronization is not kept: " + full.getMessage();
+            String why = "the last sync date cannot be saved: " + full.getMessage();
             journal.trace(why, 0);
         }
     }

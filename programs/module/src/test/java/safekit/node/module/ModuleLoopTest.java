@@ -39,7 +39,7 @@ class ModuleLoopTest {
                         @Override
                         public void turned() {}
                     },
-                    _ -> "the tuple cannot be written");
+                    _ -> "the generation record cannot be written");
             assertThat(told.get(120, TimeUnit.SECONDS)).isEqualTo(-1);
         } finally {
             Thread.setDefaultUncaughtExceptionHandler(before);

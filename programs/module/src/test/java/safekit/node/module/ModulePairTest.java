@@ -230,8 +230,7 @@ final class ModulePairTest {
                     () -> String.join("\n", node1.home.lines()),
                     () ->
                             node1.home.lines().stream()
-                                    .anyMatch(
-                                            line -> line.contains("synchronization is not kept")));
+                                    .anyMatch(line -> line.contains("sync date cannot be saved")));
             node2.end();
             node1.awaitState("ALONE Ready");
         }
@@ -391,7 +390,7 @@ final class ModulePairTest {
             node.awaitState("ALONE Ready");
             node.ask("order", "stop", "0", "0", "called by root");
             assertThat(uncaught.poll(15, TimeUnit.SECONDS))
-                    .hasMessage("a virtual address cannot be given up");
+                    .hasMessage("a virtual address cannot be removed");
         } finally {
             Thread.setDefaultUncaughtExceptionHandler(before);
         }

@@ -144,7 +144,7 @@ class DaemonTest {
         assertThat(difference.out())
                 .contains("--- active/conf/userconfig.xml", "\n-", "\n+", "4000");
         assertThat(node.run("confrestore", "module=mirror", "date=yesterday").err())
-                .contains("safekit confhistory -m mirror shows those that there are");
+                .contains("safekit confhistory -m mirror lists the available ones");
 
         assertThat(node.run("confrestore", "module=mirror", "date=" + first[0]).out())
                 .endsWith("to apply them: safekit -H node1,node2 -E mirror\n");

@@ -169,7 +169,7 @@ class FirewallTest {
         assertThat(lines).hasSize(3);
         assertThat(lines[1])
                 .isEqualTo(
-                        "The table inet mine of nftables is not ours and stays as it is."
+                        "The table inet mine of nftables is not managed by SafeKit and stays as it is."
                                 + " It must accept 5608/tcp 8890/udp");
         assertThat(lines[2]).isEqualTo(lines[0]);
     }
@@ -286,7 +286,7 @@ class FirewallTest {
             assertThat(result.code()).isZero();
             assertThat(result.out()).isEqualTo("no firewall\n");
             assertThat(result.err())
-                    .contains("of mirror as they are now (it ended with 3): run ")
+                    .contains("current ports of mirror (it ended with 3): run ")
                     .endsWith("/firewallcfg add mirror\n");
             TestNode.ok(node.run("module uninstall", "module=mirror"));
             assertThat(calls).hasContent("add mirror\ndel mirror");

@@ -72,12 +72,12 @@ class InitQuestionsTest {
     void an_answer_that_does_not_fit_is_refused() throws IOException {
         TestNode.ok(node.run("module install", "module=notes"));
         refused("the module notes exists and stays as it is", "init check", "module=notes");
-        refused("'10.0.0' is no IP address", "init check", "ip=10.0.0");
+        refused("'10.0.0' is not an IP address", "init check", "ip=10.0.0");
         refused("is in no network of this node", "init check", "ip=203.0.113.9");
         refused("add its interface: 203.0.113.9%INTERFACE", "init check", "ip=203.0.113.9");
         refused("has no interface 'none0'", "init check", "ip=203.0.113.9%none0");
         refused("mkdir -p /does/not", "init check", "directory=/does/not/exist");
-        refused("is no path", "init check", "directory=data");
+        refused("is not a path", "init check", "directory=data");
         refused("overlaps with SafeKit's own", "init check", "directory=/");
         Path data = Files.createDirectory(directory.resolve("data"));
         Path link = Files.createSymbolicLink(directory.resolve("link"), data);

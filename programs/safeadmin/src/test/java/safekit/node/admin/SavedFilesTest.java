@@ -119,7 +119,7 @@ class SavedFilesTest {
         Files.createSymbolicLink(replicated, Path.of("volume/data"));
         assertThat(node.run("confcheck", MODULE).err())
                 .contains(
-                        "is a link to %s, which is not there"
+                        "is a link to %s, which does not exist"
                                 .formatted(directory.resolve("volume/data")))
                 .doesNotContain("mkdir");
     }

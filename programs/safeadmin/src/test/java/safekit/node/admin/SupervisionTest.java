@@ -205,7 +205,7 @@ class SupervisionTest {
                 node.run("waitstart", "module=mirror"), "the module mirror does not run");
         DaemonTest.refused(
                 node.run("waitstate", "module=mirror", "state=UP"),
-                "'UP' is no state of a mirror module, expected: STOP, ALONE, PRIM or SECOND");
+                "'UP' is not a state of a mirror module, expected: STOP, ALONE, PRIM or SECOND");
         start();
         TestNode.ok(node.run("waitstart", "module=mirror"));
         DaemonTest.refused(

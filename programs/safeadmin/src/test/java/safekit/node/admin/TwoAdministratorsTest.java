@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two administrators change the cluster at the same time, from different nodes. */
 class TwoAdministratorsTest {
     private static final String HELD =
-            "anna@node2 gives the nodes another cluster.xml just now: try again when that has ended";
+            "anna@node2 is currently distributing another cluster.xml: try again when that has ended";
 
     @TempDir Path directory;
 

@@ -174,7 +174,8 @@ class ClusterDaysTest {
             Outcome second = node3.safekit("-H", "*", "-E", "farm");
             assertThat(second.exit()).isEqualTo(1);
             assertThat(second.err())
-                    .contains("node1: Error: root configures the module farm on several nodes");
+                    .contains(
+                            "node1: Error: root is currently configuring the module farm on several nodes");
         } finally {
             node2.sh("rm " + hold).orThrow();
         }

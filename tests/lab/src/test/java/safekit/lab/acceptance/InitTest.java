@@ -119,7 +119,7 @@ class InitTest {
 
             refused(servers, init(node1, right), "init needs --node");
             String[] early = {"--node", lan, "--code", "ABCD", "--ip", free, "--services", ""};
-            refused(servers, init(node1, early), "run there safekit cluster invite");
+            refused(servers, init(node1, early), "run safekit cluster invite there");
             assertThat(node1.sh("ls var/cluster").out()).isEmpty();
 
             String shown = node2.safekit("cluster", "invite").orThrow().out();

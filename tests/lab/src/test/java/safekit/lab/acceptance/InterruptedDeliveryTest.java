@@ -171,7 +171,7 @@ class InterruptedDeliveryTest extends OnTwoNodes {
     void both_nodes_end_with_one_configuration(Interruption interruption) {
         String before = holdIn(interruption.script(), "new " + interruption);
         assertThat(node1.attempt("config").err())
-                .contains("root@node2 configures the module notes on several nodes just now");
+                .contains("root@node2 is currently configuring the module notes on several nodes");
         interruption.act().accept(this);
         if (node1.host().isOn()) {
             node1.sh("rm hold").orThrow();

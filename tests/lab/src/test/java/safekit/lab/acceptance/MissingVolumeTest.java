@@ -83,7 +83,7 @@ class MissingVolumeTest extends OnTwoNodes {
         assertThat(node2.sh("ls replicated").out()).isEmpty();
 
         node2.sh("mount " + node2.replicated()).orThrow();
-        assertThat(status(node2)).doesNotContain("is not the volume");
+        assertThat(status(node2)).doesNotContain("is not on the expected volume");
         assertThat(node2.sh("touch replicated/x").err()).contains("Read-only file system");
         assertThat(mountsAtDirectory(node2)).as("the volume and its write protection").isEqualTo(2);
         node2.start().becomes("SECOND Ready");
@@ -113,7 +113,7 @@ class MissingVolumeTest extends OnTwoNodes {
     }
 
     private static String question(Node node) {
-        return node.replicated() + " is not the volume that it was; is it mounted?";
+        return node.replicated() + " is not on the expected volume; is it mounted?";
     }
 
     private static void isRefused(Node node, String... command) {

@@ -282,7 +282,7 @@ class RunningConfigTest extends OnTwoNodes {
         Outcome refused = node2.attempt("prim");
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err())
-                .startsWith("Error: prim refused: node1 is heard, but it has another ")
+                .startsWith("Error: prim refused: node1 is reachable, but it has another ")
                 .contains("safekit cluster config");
         node2.becomes("STOP NotReady").neverLogged(START_PRIM);
         Clusters.apply(pair.nodes(), Clusters.of(pair.lab(), pair.nodes()));
@@ -317,8 +317,8 @@ class RunningConfigTest extends OnTwoNodes {
                     PROGRESS,
                     () -> Long.parseLong(node.resource("heart.refused")) > 0);
             node.logged(
-                    "The module notes has different keys, so each node refuses what the others"
-                            + " say: <which> Copy <file> from node2 to node1, then run there:"
+                    "The module notes has different keys, so each node rejects the messages of"
+                            + " the others: <which> Copy <file> from node2 to node1, then run there:"
                             + " safekit config -m notes");
         }
         node2.stop().becomes("STOP NotReady");

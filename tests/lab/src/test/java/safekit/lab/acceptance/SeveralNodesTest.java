@@ -88,12 +88,12 @@ class SeveralNodesTest extends OnTwoNodes {
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err())
                 .contains("node1: ", "safe/service@failover changes from 'on' to 'off'")
-                .contains("so all nodes keep the one that they had");
+                .contains("so all nodes keep their previous one");
         assertThat(node1.sh("cat " + FILE).out()).isEqualTo(before);
         assertThat(node1.attempt("confinfo").out()).isEqualTo(active);
         assertThat(node1.safekit("cmdlog").out())
                 .containsPattern(
-                        "-E notes, taken back \\(root@node2\\)\n(.* cluster .*\n)*.* END \\| 1\n");
+                        "-E notes, rolled back \\(root@node2\\)\n(.* cluster .*\n)*.* END \\| 1\n");
         edit(node2, " failover=\"off\"", " failover=\"on\"");
         everywhere(node2, "-E", "notes").orThrow();
     }

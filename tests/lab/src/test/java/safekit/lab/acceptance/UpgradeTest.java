@@ -65,6 +65,6 @@ class UpgradeTest extends OnTwoNodes {
     void it_concerns_all_nodes() {
         Outcome refused = node1.safekit("-H", "node2", "upgrade", "plan");
         assertThat(refused.exit()).isEqualTo(2);
-        assertThat(refused.err()).contains("give it without -H");
+        assertThat(refused.err()).contains("run it without -H");
     }
 }

@@ -69,7 +69,7 @@ record ClusterRules(ClusterConfig config, List<String> nodes, Findings findings)
                     config.source().at(),
                     "the cluster has %d nodes".formatted(nodes.size()),
                     "a cluster has at most " + NODES_MAX,
-                    "make several clusters of them");
+                    "split them into several clusters");
         }
         if (config.lans().size() > LANS_MAX) {
             findings.error(
@@ -120,8 +120,7 @@ record ClusterRules(ClusterConfig config, List<String> nodes, Findings findings)
             findings.warning(
                     lan.source().at(),
                     "distributed commands will not reach every node",
-                    "no lan has command=\"on\", so the first one is used; it misses "
-                            + missing(lan),
+                    "no lan has command=\"on\", so the first one is used; it lacks " + missing(lan),
                     "set command=\"on\" on a lan that lists every node");
         }
     }

@@ -75,7 +75,7 @@ record CheckerRules(ModuleConfig config, Findings findings) {
     private void neverRuns(Position at, String attribute, String value) {
         findings.warning(
                 at,
-                "%s=\"%s\" never comes in a %s module"
+                "%s=\"%s\" never applies in a %s module"
                         .formatted(attribute, value, config.mode().word()),
                 "only mirror modules have a primary and a secondary",
                 "write %s=\"both\"".formatted(attribute));

@@ -63,7 +63,7 @@ public record ClusterEffect(Kind kind, String why) {
         if (reached.size() < 2 || !reached.contains(after.ownNode())) {
             return new ClusterEffect(
                     Kind.STOPS,
-                    "its heartbeats would not join two nodes, but "
+                    "its heartbeats must connect two nodes, but would reach "
                             + (reached.isEmpty() ? "none" : String.join(", ", reached)));
         }
         return before == null
@@ -89,14 +89,14 @@ public record ClusterEffect(Kind kind, String why) {
             ClusterChange change, List<String> pair, List<String> reached) {
         for (String node : pair) {
             if (!reached.contains(change.next(node))) {
-                return behind("its node %s would not be there".formatted(node));
+                return behind("its node %s would be missing".formatted(node));
             }
         }
         List<String> next = pair.stream().map(change::next).toList();
         boolean turned =
                 next.size() == 2 && reached.indexOf(next.get(0)) > reached.indexOf(next.get(1));
         return turned
-                ? behind("%s would stand before %s".formatted(next.get(1), next.get(0)))
+                ? behind("%s would be listed before %s".formatted(next.get(1), next.get(0)))
                 : NONE;
     }
 

@@ -45,8 +45,8 @@ public final class KnownResources {
                         || (Checker.Kind.of(kind).isPresent() && !kind.equals("custom"));
         if (checked && !VALUES.contains(value)) {
             String hint = Spelling.hint(value, VALUES);
-            return "no checker says '%s'%s"
-                    .formatted(value, hint.isEmpty() ? ", but up or down" : "; " + hint);
+            return "no checker reports '%s'%s"
+                    .formatted(value, hint.isEmpty() ? ", only up or down" : "; " + hint);
         }
         return "";
     }

@@ -121,7 +121,7 @@ public sealed interface MirrorPair {
      * @param lans what {@link #lans} gives
      */
     static String tooFew(String module, String lans) {
-        return ("the heartbeats of %1$s do not join this node and another one (%2$s): write a"
+        return ("the heartbeats of %1$s do not connect this node to another one (%2$s): write a"
                         + " <node> for both into each of these lans in cluster.xml and run"
                         + " safekit -H '*' -G, or name other lans in <heart> and run"
                         + " safekit config -m %1$s")
@@ -133,8 +133,8 @@ public sealed interface MirrorPair {
         String other = kept.get(kept.getFirst().equals(known.own()) ? 1 : 0);
         if (!known.reached().contains(other)) {
             return new Unknown(
-                    ("its other node, %s, is not on the lans of its heartbeats any more: name the"
-                                    + " one that takes its place, safekit config -m %s --peer NODE")
+                    ("its other node, %s, is not on the lans of its heartbeats any more: name its"
+                                    + " replacement with safekit config -m %s --peer NODE")
                             .formatted(other, known.module()));
         }
         List<String> told = known.elsewhere().getOrDefault(other, List.of());

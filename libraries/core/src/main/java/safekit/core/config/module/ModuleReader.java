@@ -82,7 +82,7 @@ public final class ModuleReader {
                 findings.error(
                         root.at(),
                         "<%s> is outside of <safe>".formatted(root.name()),
-                        "the file holds one <safe>; only <macro> may stand before it",
+                        "the file holds one <safe>; only <macro> may precede it",
                         Spelling.hint(root.name(), ROOT));
             }
         }
@@ -133,8 +133,8 @@ public final class ModuleReader {
         if (service != null && service.at().compareTo(element.at()) < 0) {
             findings.warning(
                     element.at(),
-                    "the macro %s stands after <service>".formatted(name),
-                    "a macro usually stands before its use; this one is used all the same",
+                    "the macro %s is defined after <service>".formatted(name),
+                    "a macro is usually defined before its use; this one is expanded anyway",
                     "move it before <service>");
         }
         if (expansion != null) {

@@ -155,7 +155,7 @@ public final class ModuleRules {
         findings.warning(
                 at,
                 "the failover rule %s cannot be disabled".formatted(label),
-                "it keeps a node with old data from serving, or ends a wait",
+                "it keeps a node with old data from becoming primary, or ends a wait",
                 "");
     }
 

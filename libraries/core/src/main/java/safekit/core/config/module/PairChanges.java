@@ -36,7 +36,7 @@ public final class PairChanges {
             reasons.add("pulse or timeout of the heartbeats change");
         }
         if (!keepsHeartbeat) {
-            reasons.add("no heartbeat that is up stays as it is");
+            reasons.add("every working heartbeat changes");
         }
         return reasons;
     }

@@ -88,7 +88,7 @@ record StructureRules(ModuleConfig config, Findings findings) {
             findings.warning(
                     config.service().source().of(attribute),
                     "the attribute %s of <service> is ignored".formatted(attribute),
-                    "it has a meaning in mirror modules only",
+                    "it applies only to mirror modules",
                     "remove it");
         }
     }
@@ -102,7 +102,7 @@ record StructureRules(ModuleConfig config, Findings findings) {
             findings.error(
                     errd.source().at(),
                     "<errd> without <user>",
-                    "monitoring of processes follows the scripts",
+                    "process monitoring depends on the scripts",
                     "add <user/>");
         }
         findings.notice(

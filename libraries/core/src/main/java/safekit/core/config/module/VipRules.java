@@ -74,7 +74,7 @@ final class VipRules {
             findings.warning(
                     networkInterface.source().of("name"),
                     "the virtual address is set on lo",
-                    "only this node reaches an address of lo: no client would",
+                    "clients cannot reach an address on lo",
                     "write the name of the interface to the clients, or leave it out");
         }
         for (AddressHolder holder : networkInterface.holders()) {
@@ -99,8 +99,8 @@ final class VipRules {
                 findings.warning(
                         shared.source().of(attribute),
                         "the attribute %s of <virtual_interface> is ignored".formatted(attribute),
-                        "the address of a mirror has the MAC address of the primary, which tells"
-                                + " the clients when it takes it",
+                        "the address of a mirror has the MAC address of the primary, which announces"
+                                + " it with gratuitous ARP",
                         "remove it");
             }
         }
@@ -156,7 +156,7 @@ final class VipRules {
             findings.warning(
                     vip.source().of("scriptcontrol"),
                     "the attribute scriptcontrol of <vip> is ignored",
-                    "it has a meaning in farm modules only",
+                    "it applies only to farm modules",
                     "remove it");
         }
     }
@@ -255,7 +255,7 @@ final class VipRules {
             findings.error(
                     rule.source().of("proto"),
                     "proto=\"arp\" needs filter=\"on_addr\" and type=\"vmac_directed\"",
-                    onAddress ? "the interface is vmac_invisible" : "the filter is another one",
+                    onAddress ? "the interface is vmac_invisible" : "the filter is different",
                     "");
         }
         if (rule.filter() == Group.Filter.ON_IPID && rule.protocol() != Group.Protocol.UDP) {
@@ -272,7 +272,7 @@ final class VipRules {
         if (scope != null && !addresses.contains(scope.key())) {
             findings.error(
                     rule.source().of("virtual_addr"),
-                    "the rule is for %s, which is no virtual address of the module"
+                    "the rule is for %s, which is not a virtual address of the module"
                             .formatted(rule.virtualAddress()),
                     "",
                     "write one of the addresses in <interface_list>, or *");

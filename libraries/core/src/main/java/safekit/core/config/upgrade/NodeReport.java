@@ -100,15 +100,14 @@ public record NodeReport(
                 String[] words = line.substring(MODULE.length()).split(" ", 3);
                 Condition condition = words.length < 3 ? null : Condition.parse(words[2]);
                 if (condition == null || !isMode(words[1])) {
-                    return unreachable(
-                            node, "it tells something that is not understood here: " + line);
+                    return unreachable(node, "its report cannot be parsed: " + line);
                 }
                 boolean startPending = starts.contains(words[0]);
                 modules.add(new Module(words[0], Mode.valueOf(words[1]), condition, startPending));
             }
         }
         return running.isEmpty() || installed.isEmpty()
-                ? unreachable(node, "it does not tell its version")
+                ? unreachable(node, "it does not report its version")
                 : new NodeReport(node, "", running, installed, modules);
     }
 

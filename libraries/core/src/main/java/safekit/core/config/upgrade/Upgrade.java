@@ -101,8 +101,7 @@ public final class Upgrade {
         List<NodeReport> reachable = nodes.stream().filter(each -> !each.isUnreachable()).toList();
         if (reachable.isEmpty()) {
             return new Step.End(
-                    Step.Verdict.REFUSED,
-                    "No node tells which version it has, so nothing is done.");
+                    Step.Verdict.REFUSED, "No node reports its version, so nothing is done.");
         }
         String newest =
                 reachable.stream()
@@ -160,12 +159,12 @@ public final class Upgrade {
                         && each.is(ModuleState.SECOND)
                         && !Outcome.isActive(each, nodes)) {
                     found.add(
-                            "%1$s: %2$s is secondary, and its primary does not answer. After a restart it could not take over. Give this command again when `safekit status` shows who serves %2$s."
+                            "%1$s: %2$s is secondary, and its primary does not answer. After a restart it could not take over. Run this command again when `safekit status` shows the primary of %2$s."
                                     .formatted(node.node(), each.name()));
                 }
                 if (!node.needsRestart() && each.condition().end() == Condition.End.BY_ITSELF) {
                     found.add(
-                            "%1$s: %2$s has ended by itself, so no node restarts after this one. The reason: safekit -H %1$s why -m %2$s. Start it again, or confirm that it shall not run: safekit -H %1$s stop -m %2$s"
+                            "%1$s: %2$s has stopped unexpectedly, so no further node is restarted. The reason: safekit -H %1$s why -m %2$s. Start it again, or confirm that it should stay stopped: safekit -H %1$s stop -m %2$s"
                                     .formatted(node.node(), each.name()));
                 }
             }
@@ -223,8 +222,8 @@ public final class Upgrade {
                             .formatted(each.node(), newest, each.installed()));
         }
         return text
-                + "Install the newer package there, with apt or dnf. Nothing restarts by that. Then"
-                + " give this command again.";
+                + "Install the newer package there, with apt or dnf. That restarts nothing. Then run"
+                + " this command again.";
     }
 
     private static String refusalText(NodeReport node, List<NodeReport.Module> interrupted) {
@@ -238,11 +237,11 @@ public final class Upgrade {
         }
         if (!light.isEmpty()) {
             text.append(
-                    "%s: %s would be interrupted, as by each restart of safeadmin: no other node takes over a light module.%n"
+                    "%s: %s would be interrupted, as on every restart of safeadmin: no other node takes over a light module.%n"
                             .formatted(node.node(), light));
         }
         return text
-                + "If that may be, this makes a new plan, which names what it interrupts: safekit"
+                + "If that is acceptable, get a new plan that lists the interruptions: safekit"
                 + " upgrade run --interrupt";
     }
 
@@ -261,7 +260,7 @@ public final class Upgrade {
         String names = unreachable.stream().map(NodeReport::node).collect(Collectors.joining(", "));
         return new Step.End(
                 Step.Verdict.PARTLY,
-                "All nodes that answer run SafeKit %s. Not known: %s (%s). Give this command again when it answers."
+                "All nodes that answer run SafeKit %s. Not known: %s (%s). Run this command again when it answers."
                         .formatted(version, names, unreachable.getFirst().silence()));
     }
 }

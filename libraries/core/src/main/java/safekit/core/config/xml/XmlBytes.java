@@ -70,8 +70,8 @@ public final class XmlBytes {
         if (!plain && declared != null && !declared.equals(StandardCharsets.UTF_8)) {
             findings.warning(
                     new Position(1, 1 + matcher.start(1)),
-                    "the file is read as UTF-8, which it is, not as " + name,
-                    "it declares another encoding than it has",
+                    "the file is read as UTF-8, its actual encoding, not as " + name,
+                    "the declared encoding is wrong",
                     "write encoding=\"UTF-8\"");
         }
         return text;

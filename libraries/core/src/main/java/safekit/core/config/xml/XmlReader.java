@@ -186,7 +186,7 @@ public final class XmlReader {
         if (rest.indexOf('[') >= 0) {
             throw new SyntaxError(
                     at,
-                    "the document type declares something",
+                    "the document type contains declarations",
                     "write <!DOCTYPE safe> only; entities and external files are never resolved");
         }
         if (!scanner.take(">")) {

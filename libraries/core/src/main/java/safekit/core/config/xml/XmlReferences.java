@@ -23,7 +23,7 @@ final class XmlReferences {
                 int shown = Math.min(end < 0 ? raw.length() : end + 1, start + 20);
                 throw new XmlScanner.SyntaxError(
                         new XmlText(raw, false, at).positions().apply(start),
-                        "'" + raw.substring(start, shown) + "' is no known entity",
+                        "'" + raw.substring(start, shown) + "' is not a known entity",
                         "write &amp; for '&'; only lt gt amp quot apos and numbers are known");
             }
             text.append(raw, copied, start).appendCodePoint(character);

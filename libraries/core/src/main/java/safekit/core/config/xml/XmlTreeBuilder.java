@@ -80,7 +80,7 @@ final class XmlTreeBuilder {
         } else if (top != null && isMisspelling(name, top.start().name())) {
             findings.warning(
                     at,
-                    "</%s> is taken for </%s>".formatted(name, top.start().name()),
+                    "</%s> is treated as </%s>".formatted(name, top.start().name()),
                     "<%s> is open since %s".formatted(top.start().name(), top.start().at()),
                     "write </" + top.start().name() + ">");
             finishTop();

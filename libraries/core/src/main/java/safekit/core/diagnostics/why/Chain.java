@@ -53,7 +53,7 @@ public final class Chain {
         told.add("Why %s is %s on this node:".formatted(module, account.state()));
         account.causes().forEach(each -> told.add(each.print()));
         if (until(state, chain).size() == 1) {
-            told.add("  The log does not tell what this follows from.");
+            told.add("  The log does not show the cause.");
         }
         told.add("");
         if (!account.peer().isEmpty()) {

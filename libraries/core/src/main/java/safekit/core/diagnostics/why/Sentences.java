@@ -43,8 +43,7 @@ final class Sentences {
             case START_AUTOMATIC -> "The module started again by itself.";
             case ALONE_REMOTE_STOP ->
                     "The module was stopped on the other node, so this node takes over.";
-            case ALONE_NO_HEARTBEAT ->
-                    "The other node is not heard any more, so this node takes over.";
+            case ALONE_NO_HEARTBEAT -> "The other node is unreachable, so this node takes over.";
             case ACTION_CALLED_BY_COMPONENT -> "$2 asked for the action $1.";
             case STOP_BY_MAXLOOP -> "It was restarted too often (maxloop), so the module stops.";
             case STOPSTART_BY_FAILOVER_OFF ->
@@ -59,14 +58,14 @@ final class Sentences {
             case LOCAL_STATE -> "This node became $1.";
             case REMOTE_STATE -> "The other node was $1.";
             case HEARTBEAT_DOWN -> "The heartbeat $1 was lost.";
-            case HEARTBEAT_UP -> "The heartbeat $1 was there.";
+            case HEARTBEAT_UP -> "The heartbeat $1 was up.";
             case RESOURCE_DOWN -> "$2 found that $1 is down.";
             case RESOURCE_UP -> "$2 found that $1 is up.";
             case RESOURCE_SET -> "$3 set $1 to $2.";
             case SCRIPT_LOGGED -> "The script $1 ran (output: $2).";
             case SCRIPT_NOT_LOGGED -> "The script $1 ran.";
-            case PROCESS_NOT_RUNNING -> "errd found that $1 does not run.";
-            case SERVICE_NOT_RUNNING -> "errd found that the service $1 does not run.";
+            case PROCESS_NOT_RUNNING -> "errd found that $1 is not running.";
+            case SERVICE_NOT_RUNNING -> "errd found that the service $1 is not running.";
             case VIRTUAL_IP_SET -> "The virtual address $1 was set.";
             default -> "";
         };

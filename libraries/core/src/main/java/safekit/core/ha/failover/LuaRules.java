@@ -130,7 +130,7 @@ public final class LuaRules {
     private Object add(List<Object> arguments) {
         if (!(arguments.getFirst() instanceof Map<?, ?> table)) {
             throw new IllegalArgumentException(
-                    "found " + arguments.getFirst() + " behind Rules +, expected a table of rules");
+                    "found " + arguments.getFirst() + " after Rules +, expected a table of rules");
         }
         record Entry(String label, UnlabelledRule rule) {}
         List<Entry> entries = new ArrayList<>();

@@ -67,7 +67,7 @@ final class RuleScanner {
         if (first == '"') {
             int end = text.indexOf('"', at + 1);
             if (end < 0 || text.substring(at, end).contains("\n")) {
-                return open("a quoted text without an end");
+                return open("an unterminated string");
             }
             at = end + 1;
             return new Token(Kind.QUOTED, text.substring(begin + 1, end), begin);

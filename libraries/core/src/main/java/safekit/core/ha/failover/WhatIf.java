@@ -195,7 +195,7 @@ public final class WhatIf {
                                     || isReady(ModuleState.SECOND, ModuleState.PRIM)
                             ? "The two nodes exchange their roles."
                             : "It is refused: a swap needs a primary and a secondary, both Ready.";
-            case wakeup -> "The start goes on.";
+            case wakeup -> "The start continues.";
         };
     }
 
@@ -206,9 +206,10 @@ public final class WhatIf {
                     isReady(ModuleState.PRIM, ModuleState.SECOND) && module.failover()
                             ? "The module stops here and the other node takes over."
                             : "The module stops here and the other node does not take over.";
-            case SECOND -> "The module stops here; the application goes on on the other node.";
+            case SECOND ->
+                    "The module stops here; the application keeps running on the other node.";
             case UP -> "The module stops here.";
-            default -> "The module stops here and nobody takes over.";
+            default -> "The module stops here and no other node takes over.";
         };
     }
 
@@ -224,12 +225,12 @@ public final class WhatIf {
             boolean holds = rule.condition().holds(resources);
             if (!rule.label().equals(acting) && names(rule)) {
                 if (!rule.enabled(module.checkersOn())) {
-                    line("The rule %s is off with the checkers.".formatted(rule.label()));
+                    line("The rule %s is ignored: checkers are off.".formatted(rule.label()));
                 } else if (!holds) {
                     line("The rule %s is not true: %s.".formatted(rule.label(), rule.condition()));
                 } else if (!acting.isEmpty()) {
                     line(
-                            "The rule %s is true too: %s is stronger, or first."
+                            "The rule %s is true too: %s takes precedence."
                                     .formatted(rule.label(), acting));
                 }
             }
@@ -237,7 +238,7 @@ public final class WhatIf {
         for (ResourcePattern each : supposed) {
             if (FOLLOWED.contains(each.resourceClass())) {
                 line(
-                        "What the module does about %s without a rule is not told here."
+                        "What the module does about %s without a rule is not simulated."
                                 .formatted(each));
             }
         }

@@ -142,7 +142,7 @@ public record ReleaseRules(
                 String risk = "%s may have changes that %s lacks".formatted(other.name(), target);
                 if (!force && !other.hasNeverStarted()) {
                     return new Refused(
-                            risk, resync + ", or add --force to go on without those changes");
+                            risk, resync + ", or add --force to continue without those changes");
                 }
                 risks.add(risk + ". They stay in its copy");
             }

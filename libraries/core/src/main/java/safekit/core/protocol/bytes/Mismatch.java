@@ -29,19 +29,19 @@ public final class Mismatch {
         return new Refused(
                 Reason.WRONG_KEY,
                 encrypted
-                        ? "it is sealed, but this node has no key"
-                        : "it is not sealed, but this node has a key");
+                        ? "it is encrypted, but this node has no key"
+                        : "it is not encrypted, but this node has a key");
     }
 
     public static Refused otherKey(int theirKeyId, String ourKey) {
         return new Refused(
                 Reason.WRONG_KEY,
-                "it is sealed with another key, %08x, here is the %s"
+                "it is encrypted with another key, %08x; this node has the %s"
                         .formatted(theirKeyId, ourKey));
     }
 
     public static Refused authenticationFailed() {
-        return new Refused(Reason.WRONG_KEY, "its seal is broken: another key, or it was changed");
+        return new Refused(Reason.WRONG_KEY, "authentication failed: wrong key or altered data");
     }
 
     public static Refused otherStreamProtection(int node, String theirs, String ours) {
@@ -110,7 +110,7 @@ public final class Mismatch {
 
     /** For the log of a farm module that refuses the messages of a node. */
     public static String ofFarmMember(String node, Refusal refusal) {
-        return "%s is heard, but not as a member of the farm: %s"
+        return "%s is reachable, but is not a member of the farm: %s"
                 .formatted(node, withKeyAdvice(refusal));
     }
 
@@ -126,22 +126,22 @@ public final class Mismatch {
         String pattern =
                 switch (refusal.reason()) {
                     case WRONG_KEY ->
-                            "%1$s is heard, but it has another key for the module %3$s (%2$s)."
-                                    + " Copy %4$s/%3$s/conf/modulekey.dat from the node that serves"
+                            "%1$s is reachable, but it has another key for the module %3$s (%2$s)."
+                                    + " Copy %4$s/%3$s/conf/modulekey.dat from the active node"
                                     + " to the other one (where there is none, run on the other one:"
                                     + " safekit module delkey -m %3$s), then run there:"
                                     + " safekit config -m %3$s";
                     case FOREIGN_CLUSTER ->
-                            "%1$s is heard, but it has another configuration or key of the cluster"
-                                    + " (%2$s). Copy %5$s from the node that serves to the other one,"
+                            "%1$s is reachable, but it has another configuration or key of the cluster"
+                                    + " (%2$s). Copy %5$s from the active node to the other one,"
                                     + " then run there: safekit cluster config %5$s";
                     case FOREIGN_MODULE ->
-                            "%1$s is heard, but it has another module at the ports of %3$s (%2$s)."
+                            "%1$s is reachable, but it has another module at the ports of %3$s (%2$s)."
                                     + " Compare the ids with: safekit cluster state;"
-                                    + " then run on the node that does not serve:"
+                                    + " then run on the inactive node:"
                                     + " safekit stop -m %3$s, then: safekit config -m %3$s";
                     default ->
-                            "%1$s is heard, but it has another version of SafeKit (%2$s)."
+                            "%1$s is reachable, but it has another version of SafeKit (%2$s)."
                                     + " Compare on both nodes: safekit level";
                 };
         return pattern.formatted(node, refusal.sentence(), module, modules, clusterZip);
@@ -159,7 +159,7 @@ public final class Mismatch {
     /** Why {@code safekit -H} cannot run a command on a node. */
     public static String ofRemoteCommand(String node, Refusal refusal, String clusterZip) {
         return refusal.reason() == Reason.WRONG_KEY
-                ? ("%1$s has another key of the cluster: copy %2$s from the node that is right to"
+                ? ("%1$s has another key of the cluster: copy %2$s from the node with the right key to"
                                 + " the other one, then run there: safekit cluster config %2$s")
                         .formatted(node, clusterZip)
                 : node + ": " + refusal.sentence();

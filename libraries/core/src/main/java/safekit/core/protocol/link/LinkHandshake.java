@@ -47,7 +47,7 @@ public record LinkHandshake(int version, int oldest, int key, Bytes share) {
     public static LinkHandshake read(byte[] bytes) throws Refused {
         var in = new Reader(ByteBuffer.wrap(bytes), false);
         if (in.i32("magic") != MAGIC) {
-            throw new Refused(Refusal.Reason.NOT_OURS, "it is not a safeadmin that answers there");
+            throw new Refused(Refusal.Reason.NOT_OURS, "the remote program is not a safeadmin");
         }
         int version = in.u16("version");
         int oldest = in.u16("oldest version understood");

@@ -42,7 +42,7 @@ final class Escape {
                 bytes[length++] = (byte) Integer.parseInt(hex, HEX);
                 at += SEQUENCE - 1;
             } else {
-                throw new NumberFormatException("no escaped word: " + word);
+                throw new NumberFormatException("invalid escape sequence: " + word);
             }
         }
         return Arrays.copyOf(bytes, length);

@@ -166,7 +166,7 @@ public sealed interface ManifestLine {
         if (!words.get(1).equals("1")) {
             throw new Refused(
                     Refusal.Reason.TOO_NEW,
-                    "a manifest of version " + words.get(1) + ", we understand 1");
+                    "a manifest of version " + words.get(1) + ", expected 1");
         }
         boolean byFile = words.get(5).equals("files");
         String reason = new String(Escape.bytes(words.get(6)), StandardCharsets.UTF_8);
@@ -206,6 +206,6 @@ public sealed interface ManifestLine {
 
     private static Refused refused(String line) {
         return new Refused(
-                Refusal.Reason.MALFORMED, "'%s' is no line of a manifest".formatted(line));
+                Refusal.Reason.MALFORMED, "'%s' is not a valid manifest line".formatted(line));
     }
 }

@@ -74,9 +74,9 @@ class DifferencesTest {
     void another_id_is_mended_without_stopping_who_serves() {
         assertThat(texts(node("node1", web(1, 5, PLAIN)), node("node2", web(2, 4, PLAIN))))
                 .containsExactly(
-                        "The module web has different ids, so its nodes do not hear each other:"
+                        "The module web has different ids, so its nodes cannot communicate:"
                                 + " node1 has 1; node2 has 2."
-                                + " Run on the node that does not serve: safekit stop -m web, then:"
+                                + " Run on the inactive node: safekit stop -m web, then:"
                                 + " safekit config -m web");
     }
 
@@ -85,8 +85,8 @@ class DifferencesTest {
         var keyed = Map.of(SharedSettings.KEY, "the key 0000002a");
         assertThat(texts(node("node1", web(1, 5, keyed)), node("node2", web(1, 4, PLAIN))))
                 .containsExactly(
-                        "The module web has different keys, so each node refuses what the others"
-                                + " say: node1 has the key 0000002a; node2 has no key of its own."
+                        "The module web has different keys, so each node rejects the messages of"
+                                + " the others: node1 has the key 0000002a; node2 has no key of its own."
                                 + " Copy /opt/safekit/modules/web/conf/modulekey.dat from node1 to"
                                 + " node2, then run there: safekit config -m web");
         assertThat(texts(node("node1", web(1, 5, keyed)), node("node2", web(1, 6, PLAIN))))

@@ -103,11 +103,11 @@ class ClusterEffectTest {
     void machines_and_order_of_a_pair_change_when_it_is_stopped() {
         ClusterConfig without = cluster("default", "node1", "node3", "private", "node1", "node3");
         assertThat(of(MIRROR, without))
-                .isEqualTo(
-                        new ClusterEffect(Kind.STAYS_BEHIND, "its node node2 would not be there"));
+                .isEqualTo(new ClusterEffect(Kind.STAYS_BEHIND, "its node node2 would be missing"));
         ClusterConfig turned = cluster("default", "node2", "node1", "private", "node1", "node2");
         assertThat(of(MIRROR, turned))
-                .isEqualTo(new ClusterEffect(Kind.STAYS_BEHIND, "node2 would stand before node1"));
+                .isEqualTo(
+                        new ClusterEffect(Kind.STAYS_BEHIND, "node2 would be listed before node1"));
         assertThat(of(FARM, turned).kind()).isEqualTo(Kind.GOES_ON);
     }
 

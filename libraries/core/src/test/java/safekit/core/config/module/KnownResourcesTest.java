@@ -38,6 +38,6 @@ class KnownResourcesTest {
                         "no checker and no failover rule knows the resource tcp.wbe;"
                                 + " did you mean 'tcp.web'?");
         assertThat(known.doubt("tcp.web", "dwon"))
-                .isEqualTo("no checker says 'dwon'; did you mean 'down'?");
+                .isEqualTo("no checker reports 'dwon'; did you mean 'down'?");
     }
 }

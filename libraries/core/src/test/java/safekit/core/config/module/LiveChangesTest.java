@@ -74,6 +74,6 @@ class LiveChangesTest {
         assertThat(whilePaired(XML.replace("front", "back"), false))
                 .singleElement()
                 .asString()
-                .contains("no heartbeat");
+                .contains("every working heartbeat");
     }
 }

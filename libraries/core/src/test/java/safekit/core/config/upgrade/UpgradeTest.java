@@ -158,7 +158,7 @@ class UpgradeTest {
     @Test
     void refusal_for_a_light_module_does_not_suggest_a_missing_node() {
         assertThat(end("node1 old light=UP", "node2 old light=UP"))
-                .startsWith("node1: light would be interrupted, as by each restart")
+                .startsWith("node1: light would be interrupted, as on every restart")
                 .doesNotContain("safekit status")
                 .endsWith(": safekit upgrade run --interrupt");
         assertThat(end("node1 old light=UP db=ALONE", "node2 new light=UP db=STOP"))

@@ -91,7 +91,7 @@ class ChainTest {
                           2026-12-17 08:00:20.000000  This node decided: the primary has stopped answering, so a failover is prepared.
                           2026-12-17 08:00:21.000000  The heartbeat default was lost.
                           2026-12-17 08:00:22.000000  The other node was UNKNOWN Unknown.
-                          2026-12-17 08:00:23.000000  The other node is not heard any more, so this node takes over.
+                          2026-12-17 08:00:23.000000  The other node is unreachable, so this node takes over.
                           2026-12-17 08:00:24.000000  This node became ALONE Transient.
                           2026-12-17 08:00:25.000000  The virtual address 10.0.0.9 was set.
                           2026-12-17 08:00:26.000000  The script start_prim ran.
@@ -125,7 +125,7 @@ class ChainTest {
     void a_state_without_a_cause_says_so() {
         List<Chain.Line> chain = from(1, Message.LOCAL_STATE.line("STOP NotReady"));
         assertThat(Chain.tell("web", 1, chain, List.of()))
-                .contains("  The log does not tell what this follows from.");
+                .contains("  The log does not show the cause.");
     }
 
     /** {@code $} and {@code \} in a text must not be taken for places of values. */

@@ -84,7 +84,7 @@ class LuaRulesTest {
                 "Rules = Rules + {a='stop'}~found a=stop in a table of rules",
                 "Rules = Rules + {['a b']=if_then('tcp.a','down',Action.stop)}~found 'a b'",
                 "Rules = Rules + {_group='chekcer'}~found _group=chekcer",
-                "Rules = Rules + 1~found 1 behind Rules +",
+                "Rules = Rules + 1~found 1 after Rules +",
                 "Rules.enable('a')~attempt to call",
                 "Rules.disable()~has one argument",
                 "Rules.disable('a b')~found 'a b'",

@@ -88,7 +88,7 @@ class RuleParserTest {
                 "a: if () then stop();~7 found ')': a resource as in tcp.web,"
                         + " or one of init, down, up, unknown",
                 "a: /* if (tcp.a) then stop();~3 found a comment without */: 'if'",
-                "a: if (state.local == \"ALONE) then stop();~22 found a quoted text without an end:"
+                "a: if (state.local == \"ALONE) then stop();~22 found an unterminated string:"
                         + " a resource as in tcp.web, or one of init, down, up, unknown",
                 "a*b: if (tcp.a) then stop();~1 found '*': ':' after the label a",
                 "disable;~7 found ';': ':' after the label disable",

@@ -43,7 +43,7 @@ class WhatIfTest {
                         "It is automatic action 1 of the 3 that maxloop allows within 24 h.",
                         "The scripts stop the application and start it again on this node; role and"
                                 + " addresses stay.",
-                        "The rule c is off with the checkers.");
+                        "The rule c is ignored: checkers are off.");
     }
 
     @Test
@@ -54,7 +54,7 @@ class WhatIfTest {
                 .endsWith(
                         "The module stops here and the other node takes over. It stays stopped"
                                 + " here until somebody starts it.",
-                        "The rule r is true too: c is stronger, or first.");
+                        "The rule r is true too: c takes precedence.");
     }
 
     @Test
@@ -74,7 +74,7 @@ class WhatIfTest {
         state = SECOND;
         assertThat(told("tcp.db=down"))
                 .contains(
-                        "The module stops here; the application goes on on the other node. Then"
+                        "The module stops here; the application keeps running on the other node. Then"
                                 + " the module starts again here.");
     }
 
@@ -126,7 +126,7 @@ class WhatIfTest {
                 .startsWith(
                         "At once: Action wakeup from failover rule Implicit_wakeup.",
                         "Why: no wait rule is true.",
-                        "The start goes on.");
+                        "The start continues.");
     }
 
     @Test
@@ -146,8 +146,8 @@ class WhatIfTest {
         assertThat(told("heartbeat.default=down"))
                 .containsExactly(
                         "No failover rule acts.",
-                        "What the module does about heartbeat.default without a rule is not told"
-                                + " here.");
+                        "What the module does about heartbeat.default without a rule is not"
+                                + " simulated.");
     }
 
     private List<String> told(String... supposed) {

@@ -281,7 +281,7 @@ public final class DirectoryReplication implements Replication {
                 }
             }
         } catch (IOException unreadable) {
-            journal.trace("who has files open cannot be read: " + unreadable.getMessage(), 0);
+            journal.trace("open files cannot be listed: " + unreadable.getMessage(), 0);
         }
     }
 

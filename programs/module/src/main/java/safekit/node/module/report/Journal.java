@@ -117,7 +117,7 @@ public final class Journal {
     public void awaits(String resources) {
         follows(transition);
         if (!resources.isEmpty()) {
-            trace("the start waits until checkers have said up or down: " + resources);
+            trace("the start waits until checkers have reported up or down: " + resources);
         }
     }
 

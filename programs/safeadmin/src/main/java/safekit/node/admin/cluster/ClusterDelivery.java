@@ -113,8 +113,8 @@ final class ClusterDelivery {
                     open,
                     content,
                     byHand
-                            ? "give this command again"
-                            : "this one goes on by itself; see how far: safekit cluster confinfo");
+                            ? "run this command again"
+                            : "the change resumes automatically; check with: safekit cluster confinfo");
         }
         tellOthers(staying, change, content);
     }
@@ -136,12 +136,12 @@ final class ClusterDelivery {
                     throw refused;
                 }
                 call.warn(
-                        "it is given up, because a node has a third cluster.xml. On the node"
+                        "the change is abandoned, because a node has a third cluster.xml. On the node"
                                 + " with the right cluster.xml run: safekit -H \"*\" -G");
                 return;
             }
             applyEach(open, content);
-            call.step("it is finished on " + String.join(", ", open.all.keySet()));
+            call.step("the change is complete on " + String.join(", ", open.all.keySet()));
         }
     }
 
@@ -180,8 +180,7 @@ final class ClusterDelivery {
                 release(open, content);
                 throw new CommandFailed(
                         Code.FAILED,
-                        "%s does not take this cluster.xml: nothing is changed"
-                                .formatted(each.getKey()));
+                        "%s rejects this cluster.xml: nothing is changed".formatted(each.getKey()));
             }
         }
     }
@@ -192,7 +191,7 @@ final class ClusterDelivery {
                 take(content)
                         .with(ClusterOperations.RELEASE, true)
                         .with(Common.ROLLBACK, true)
-                        .with(Common.COMMAND_LINE, text + ", given up");
+                        .with(Common.COMMAND_LINE, text + ", abandoned");
         open.all.entrySet().forEach(node -> isDone(node, release));
     }
 
@@ -211,7 +210,7 @@ final class ClusterDelivery {
             progress.interrupted();
             throw new CommandFailed(
                     Code.FAILED,
-                    "%s. When that node is well again, %s"
+                    "%s. When that node has recovered, %s"
                             .formatted(interrupted.sentence(), advice));
         }
         progress.ended(delivery);
@@ -223,7 +222,7 @@ final class ClusterDelivery {
                 release(open, content);
                 throw new CommandFailed(
                         Code.FAILED,
-                        each.getKey() + " has not applied it, the nodes before it have");
+                        each.getKey() + " has not applied it, but the preceding nodes have");
             }
         }
     }
@@ -235,7 +234,7 @@ final class ClusterDelivery {
             if (!isDone(each, question.with(ClusterOperations.STOP_MODULES, stop))) {
                 throw new CommandFailed(
                         Code.CONFLICT,
-                        ("%1$s cannot leave the cluster: nothing is changed. By hand it leaves so: run on"
+                        ("%1$s cannot leave the cluster: nothing is changed. To remove it manually, run on"
                                         + " %1$s safekit shutdown, then safekit cluster deconfig, and"
                                         + " then this command again")
                                 .formatted(each.getKey()));
@@ -289,8 +288,8 @@ final class ClusterDelivery {
         for (String node : content.config().nodes()) {
             if (change.coming().contains(node)) {
                 call.warn(
-                        ("%1$s is new: run there safekit cluster invite, and type here the line that it"
-                                        + " shows, with the name %1$s behind the code")
+                        ("%1$s is new: run safekit cluster invite there, then run the command that it"
+                                        + " prints here, with the name %1$s after the code")
                                 .formatted(node));
             } else if (!done.contains(node)) {
                 call.warn("%1$s does not have it yet; later: safekit -H %1$s -G".formatted(node));
@@ -303,10 +302,10 @@ final class ClusterDelivery {
         String advice =
                 isOff
                         ? "Start it without its network, and run there"
-                        : "It is not off: run there now";
+                        : "It is still up, so run there now";
         call.warn(
-                ("%s is no longer in the cluster and does not know it: its modules would"
-                                + " serve beside the others. %s: safekit shutdown, then"
+                ("%s is no longer in the cluster but was not notified: its modules could"
+                                + " cause a split brain. %s: safekit shutdown, then"
                                 + " safekit cluster deconfig")
                         .formatted(node, advice));
     }

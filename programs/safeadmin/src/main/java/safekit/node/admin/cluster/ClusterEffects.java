@@ -92,7 +92,7 @@ public record ClusterEffects(Modules modules, List<String> running, @Nullable Cl
 
     private String sentence(String name, ClusterEffect effect) {
         if (effect.kind() == ClusterEffect.Kind.STAYS_BEHIND) {
-            return ("the module %s goes on in the cluster before this one until it is stopped on"
+            return ("the module %s keeps the previous cluster configuration until it is stopped on"
                             + " all its nodes and started: %s")
                     .formatted(name, effect.why());
         }

@@ -60,10 +60,10 @@ record ClusterJoin(DaemonContext context, Call call, @Nullable Cluster now) {
                 call.step("%s is in the cluster".formatted(name));
                 nextCommands(name).forEach(call::step);
             } else if (isRejected(name)) {
-                call.warn("%s has the cluster, but %s".formatted(name, Mismatch.REPLAYED));
+                call.warn("%s has joined, but %s".formatted(name, Mismatch.REPLAYED));
             } else {
                 call.warn(
-                        ("%s has the cluster, but no heartbeat has come from it within %d s. On a busy"
+                        ("%s has joined, but no heartbeat has come from it within %d s. On a busy"
                                         + " machine it may still come: check with safekit status. If a"
                                         + " firewall blocks it, run on both nodes: %s add")
                                 .formatted(
@@ -114,7 +114,7 @@ record ClusterJoin(DaemonContext context, Call call, @Nullable Cluster now) {
             delivery.apply(
                     open,
                     content,
-                    ("safekit cluster confinfo shows who has it. If %1$s is missing there, run on"
+                    ("safekit cluster confinfo lists the members. If %1$s is missing there, run on"
                                     + " %1$s safekit cluster deconfig, then safekit cluster invite, and join again")
                             .formatted(name));
         }
@@ -167,7 +167,7 @@ record ClusterJoin(DaemonContext context, Call call, @Nullable Cluster now) {
             }
         }
         if (!lines.isEmpty()) {
-            lines.addFirst("It gets the modules of this node by:");
+            lines.addFirst("To copy this node's modules to it, run:");
         }
         return lines;
     }

@@ -53,7 +53,7 @@ public final class LocalClusterChange {
         if (holder != null && !holder.changeId().equals(changeId) && !holder.expiry().hasPassed()) {
             throw new CommandFailed(
                             Code.BUSY,
-                            holder.author() + " gives the nodes another cluster.xml just now")
+                            holder.author() + " is currently distributing another cluster.xml")
                     .advise("try again when that has ended");
         }
         reserved = new Reservation(changeId, author, Deadline.after(RESERVATION_TIMEOUT));
@@ -122,7 +122,7 @@ public final class LocalClusterChange {
             throw new CommandFailed(
                             Code.CONFLICT, "it would stop " + String.join(", ", stopped.keySet()))
                     .because("nothing is changed")
-                    .advise("%s applies it all the same", options.forcedCommand());
+                    .advise("%s applies it anyway", options.forcedCommand());
         }
     }
 
@@ -146,7 +146,7 @@ public final class LocalClusterChange {
         String what =
                 code == 0
                         ? "uses this cluster as soon as all its running nodes have it"
-                        : "goes on in the cluster before this one";
+                        : "keeps the previous cluster configuration";
         reporter.step("The module %s %s".formatted(module, what));
     }
 

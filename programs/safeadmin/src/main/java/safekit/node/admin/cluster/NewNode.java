@@ -47,7 +47,7 @@ public record NewNode(InvitedNode invited, String address) {
             throw new CommandFailed(
                     Code.CONFLICT,
                     ("a node is called %1$s, and has another address in cluster.xml. Give the new one"
-                                    + " another name behind the code; or, if it takes the place of %1$s, its"
+                                    + " another name after the code; or, if it replaces %1$s, put its"
                                     + " address in cluster.xml first")
                             .formatted(name));
         }
@@ -73,7 +73,7 @@ public record NewNode(InvitedNode invited, String address) {
         if (!Names.isValid(name)) {
             throw new CommandFailed(
                     Code.INVALID_ARGUMENT,
-                    "'%s' cannot be the name of the new node (expected %s): give another one behind the code"
+                    "'%s' cannot be the name of the new node (expected %s): give another one after the code"
                             .formatted(name, Names.EXPECTED));
         }
         return name;
@@ -85,7 +85,7 @@ public record NewNode(InvitedNode invited, String address) {
         if (own.equals(node)) {
             throw new CommandFailed(
                     Code.CONFLICT,
-                    "both machines are called '%s': give another name behind the code"
+                    "both machines are called '%s': give another name after the code"
                             .formatted(node));
         }
         return ClusterText.ofTwo(own, invited.ownAddress(), node, address);

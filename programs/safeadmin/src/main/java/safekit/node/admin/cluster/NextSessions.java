@@ -126,7 +126,7 @@ final class NextSessions {
             }
             throw new CommandFailed(
                     Code.UNREACHABLE,
-                    ("%1$s is to leave the cluster and is not off, but takes no commands: nothing is"
+                    ("%1$s is being removed and is still up, but accepts no commands: nothing is"
                                     + " changed. Run on %1$s safekit shutdown, then safekit cluster"
                                     + " deconfig, and then this command again. The cause: %2$s")
                             .formatted(node, silent.getMessage()));

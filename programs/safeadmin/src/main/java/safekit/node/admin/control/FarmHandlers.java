@@ -64,7 +64,7 @@ record FarmHandlers(DaemonContext context) {
     private String requireFarm(String module) throws IOException, CommandFailed {
         String name = context.modules().requiredActive(module).name();
         if (!isFarm(name)) {
-            throw new CommandFailed(Code.UNSUPPORTED, "the module " + name + " is no farm")
+            throw new CommandFailed(Code.UNSUPPORTED, "the module " + name + " is not a farm")
                     .because("its traffic is not shared");
         }
         return name;

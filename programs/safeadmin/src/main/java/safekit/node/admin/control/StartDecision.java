@@ -58,7 +58,7 @@ record StartDecision(DaemonContext context, Records records, String module, long
                 boolean hindered = pulse.state().substate() == Substate.NotReady;
                 if (hindered || started.hasPassed()) {
                     call.step(
-                            "The module %1$s still starts (%2$s): safekit log -m %1$s says what it waits for"
+                            "The module %1$s is still starting (%2$s): safekit log -m %1$s says what it waits for"
                                     .formatted(module, pulse.state()));
                     return;
                 }
@@ -177,7 +177,7 @@ record StartDecision(DaemonContext context, Records records, String module, long
                     .formatted(module, pulse.state());
         }
         String text =
-                "The other node does not answer: %s becomes primary when it has been silent for %d s"
+                "The other node does not answer: %s becomes primary after %d s without a heartbeat"
                         .formatted(module, timeout.toSeconds());
         return command == Command.prim && context.settings().hasArbiter(module)
                 ? text + ", unless the arbiter refuses. Check with: safekit status -m " + module

@@ -61,7 +61,7 @@ record WaitHandlers(DaemonContext context, BootStarts boots, Records records) {
                         blocked[0] = Deadline.after(limit);
                     } else if (blocked[0].hasPassed()) {
                         throw new CommandFailed(Code.TIMEOUT, "the module %s waits".formatted(name))
-                                .advise("%s tells for what", "safekit why -m " + name);
+                                .advise("%s shows the reason", "safekit why -m " + name);
                     }
                     if (now.isReady()) {
                         requireApplication(name);
@@ -120,7 +120,7 @@ record WaitHandlers(DaemonContext context, BootStarts boots, Records records) {
         if (state != ModuleState.STOP && mirror == (state == ModuleState.UP)) {
             throw new CommandFailed(
                     Code.INVALID_ARGUMENT,
-                    "'%s' is no state of a %s module, expected: %s"
+                    "'%s' is not a state of a %s module, expected: %s"
                             .formatted(
                                     state,
                                     mode.word(),

@@ -155,7 +155,7 @@ record QuarantineHandlers(DaemonContext context, ProblemBoard board) {
     private RestoredFiles restore(Call call) throws IOException, CommandFailed {
         boolean isChosen = call.has(QuarantineOperations.DIRECTORY);
         if (isChosen && !call.caller().isRoot()) {
-            throw new CommandFailed(Code.FORBIDDEN, "restore gives files their owners")
+            throw new CommandFailed(Code.FORBIDDEN, "restore sets the owners of files")
                     .because("only root may do that");
         }
         Quarantines all = of(call);
@@ -233,7 +233,7 @@ record QuarantineHandlers(DaemonContext context, ProblemBoard board) {
             if (context.runs(module.name()) && !all.complete(id)) {
                 throw new CommandFailed(
                                 Code.CONFLICT,
-                                "the quarantine %s may still be filled".formatted(id))
+                                "the quarantine %s may still be receiving files".formatted(id))
                         .advise(
                                 "stop the module first with %s",
                                 "safekit stop -m " + module.name());

@@ -127,7 +127,7 @@ public record ResyncHandlers(DaemonContext context, Records records) {
         if (!known(module).consistent()) {
             throw new CommandFailed(
                     Code.CONFLICT,
-                    "the data is a mixture (stopped during reintegration): no backup can be made");
+                    "the data is inconsistent (stopped during reintegration): no backup can be made");
         }
         for (Path directory : directories(module)) {
             sync(directory);
@@ -238,7 +238,7 @@ public record ResyncHandlers(DaemonContext context, Records records) {
         if (Files.notExists(module.generationSlots())) {
             throw new CommandFailed(
                             Code.CONFLICT,
-                            "the module %s knows nothing of its data".formatted(module.name()))
+                            "the module %s has no replication state".formatted(module.name()))
                     .advise("configure the cluster and the module");
         }
         return GenerationFile.open(module.generationSlots(), GenerationRecord.empty(0));

@@ -45,7 +45,8 @@ public record LocalChecks(Modules modules) {
         String text = vip.address();
         IpAddress address = IpAddress.parse(text);
         if (address == null) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "'%s' is no IP address".formatted(text));
+            throw new CommandFailed(
+                    Code.INVALID_ARGUMENT, "'%s' is not an IP address".formatted(text));
         }
         List<LocalAddress> own = OwnNode.localAddresses();
         LocalAddress near = neighbour(address, vip.interfaceName(), own);
@@ -142,7 +143,7 @@ public record LocalChecks(Modules modules) {
         Path directory = Path.of(text);
         if (!directory.isAbsolute()) {
             throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "'%s' is no path that begins with /".formatted(text));
+                    Code.INVALID_ARGUMENT, "'%s' is not a path that begins with /".formatted(text));
         }
         if (!Files.isDirectory(directory) && !(makes && Files.notExists(directory))) {
             throw new CommandFailed(

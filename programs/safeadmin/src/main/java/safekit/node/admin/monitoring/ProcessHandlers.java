@@ -68,7 +68,7 @@ record ProcessHandlers(Home home) {
     private static ProcessList killTree(Call call) throws IOException, CommandFailed {
         if (call.get(ProcessOperations.ROOT_NAME).equals(ALL)
                 && call.text(ProcessOperations.EXPRESSION).isEmpty()) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "all processes are never ended")
+            throw new CommandFailed(Code.INVALID_ARGUMENT, "refusing to kill all processes")
                     .advise("give an expression");
         }
         ProcessTable table = ProcessTable.read();
@@ -115,7 +115,7 @@ record ProcessHandlers(Home home) {
         } catch (BadExpression bad) {
             throw new CommandFailed(
                             Code.INVALID_ARGUMENT,
-                            "'%s' is no POSIX extended regular expression".formatted(expression))
+                            "'%s' is not a POSIX extended regular expression".formatted(expression))
                     .because(bad.text());
         }
     }

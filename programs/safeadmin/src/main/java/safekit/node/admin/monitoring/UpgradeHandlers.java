@@ -87,7 +87,7 @@ record UpgradeHandlers(DaemonContext context, BootStarts boots, LocalModules loc
                             context.home().safe().toString(), path -> Files.exists(Path.of(path)));
             throw new CommandFailed(
                             Code.UNSUPPORTED,
-                            "systemd did not start this safeadmin, so a person restarts it")
+                            "systemd did not start this safeadmin, so restart it manually")
                     .advise(
                             "On that node: %s",
                             "kill %1$d && tail --pid=%1$d -f /dev/null && %2$s"

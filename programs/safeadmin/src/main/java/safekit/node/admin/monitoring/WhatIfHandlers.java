@@ -66,7 +66,7 @@ record WhatIfHandlers(DaemonContext context, Records records) {
         if (state.state() == ModuleState.STOP) {
             state = assumeRunning(config, known);
             lines.add(
-                    "The module is stopped. If it were %s and all its checkers said up:"
+                    "The module is stopped. If it were %s and all its checkers were up:"
                             .formatted(state));
         }
         lines.addAll(
@@ -137,7 +137,7 @@ record WhatIfHandlers(DaemonContext context, Records records) {
         if (amount == null) {
             throw new CommandFailed(
                     Code.INVALID_ARGUMENT,
-                    "'%s' is no duration, expected one such as 20s".formatted(text));
+                    "'%s' is not a duration, expected one such as 20s".formatted(text));
         }
         return amount.duration();
     }

@@ -347,7 +347,7 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
                 }
             }
         } catch (IOException | CommandFailed e) {
-            LOG.log(System.Logger.Level.ERROR, "modules with other nodes than before: {0}", e);
+            LOG.log(System.Logger.Level.ERROR, "modules whose nodes have changed: {0}", e);
         }
     }
 

@@ -109,7 +109,7 @@ public final class ScriptReader {
                             ? "service names are shorter"
                             : "Linux keeps only the first 15 characters of a command name: only"
                                     + " those are compared",
-                    process.service() ? "" : "add argregex when others begin with the same");
+                    process.service() ? "" : "add argregex if other names have the same prefix");
         }
     }
 
@@ -126,7 +126,7 @@ public final class ScriptReader {
         if (process.hasHandler() && similar != null) {
             reader.warningAt(
                     "action",
-                    "the action '%s' is taken for the path of a handler"
+                    "the action '%s' is treated as the path of a handler"
                             .formatted(process.action()),
                     "it is none of " + String.join(", ", MonitoredProcess.ACTIONS),
                     "did you mean '" + similar + "'?");

@@ -46,7 +46,7 @@ public final class CheckerReader {
                     .warning(
                             nested.at(),
                             "<check> inside <check>",
-                            "its checkers are taken as if they were in the outer one",
+                            "its checkers are treated as if they were in the outer one",
                             "remove the inner tag");
         }
         for (XmlElement child : element.children()) {

@@ -62,7 +62,7 @@ public final class NetworkReader {
                     DurationUnit.MILLISECOND.format(heartbeat.timeout()),
                     "more than pulse, which is "
                             + DurationUnit.MILLISECOND.format(heartbeat.pulse())
-                            + ": else the other node counts as lost between two heartbeats",
+                            + ": otherwise the other node counts as lost between two heartbeats",
                     "leave both out: 30s and 700ms are usual");
         }
         return heartbeat;

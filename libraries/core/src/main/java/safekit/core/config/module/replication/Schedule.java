@@ -14,7 +14,7 @@ public record Schedule(String text) {
         return problem == null
                         && CronSchedule.parse(crontab()).next(LocalDate.EPOCH.atStartOfDay())
                                 == null
-                ? "that day never comes"
+                ? "that date never occurs"
                 : problem;
     }
 

@@ -134,7 +134,7 @@ public final class History {
         throw new CommandFailed(
                         Problem.Code.NOT_FOUND,
                         "there is no configuration of %s from '%s'".formatted(module.name(), date))
-                .advise("%s shows those that there are", "safekit confhistory -m " + module.name());
+                .advise("%s lists the available ones", "safekit confhistory -m " + module.name());
     }
 
     /**

@@ -77,7 +77,7 @@ public record ConfigVersions(Modules modules) {
     private static long number(Map<String, String> values) throws IOException {
         String number = values.getOrDefault("number", "0");
         if (!number.matches("[0-9]{1,18}")) {
-            throw new IOException("the number of an edition is '%s'".formatted(number));
+            throw new IOException("invalid configuration version '%s'".formatted(number));
         }
         return Long.parseLong(number);
     }

@@ -146,7 +146,7 @@ final class DeliverySteps {
     boolean undo() {
         return run(
                 arguments(DeliveryOperations.UNDO)
-                        .with(Common.COMMAND_LINE, context.commandLine() + ", taken back")
+                        .with(Common.COMMAND_LINE, context.commandLine() + ", rolled back")
                         .with(Common.ROLLBACK, true));
     }
 

@@ -123,7 +123,7 @@ public final class MissedConfigurations {
         try {
             done.get(BEFORE_START_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException late) {
-            warn(module, "it starts before it is known what this node missed: " + late);
+            warn(module, "starting without checking for missed configurations: " + late);
         }
     }
 
@@ -152,7 +152,7 @@ public final class MissedConfigurations {
         try {
             names.addAll(versions.offered());
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.ERROR, "what was offered cannot be read: {0}", e);
+            LOG.log(System.Logger.Level.ERROR, "the offered configuration cannot be read: {0}", e);
         }
         boolean open = false;
         for (String module : names) {
@@ -245,7 +245,7 @@ public final class MissedConfigurations {
         Request request = NodeClient.request(step);
         if (client.local(ROOT).ask(request, each -> output.append(each.text())) != 0) {
             retries.put(module, Deadline.after(PAUSE));
-            throw new CommandFailed(Code.FAILED, "the interrupted -E does not end")
+            throw new CommandFailed(Code.FAILED, "the interrupted -E cannot be completed")
                     .because(output.toString());
         }
     }
@@ -270,7 +270,7 @@ public final class MissedConfigurations {
             throws IOException, CommandFailed {
         LOG.log(
                 System.Logger.Level.INFO,
-                "module {0}: gets the configuration that {1} has since this node was away",
+                "module {0}: fetching a missed configuration from {1}",
                 module,
                 from);
         var output = new StringBuilder();
@@ -300,7 +300,7 @@ public final class MissedConfigurations {
                 retries.put(module, Deadline.after(PAUSE));
                 throw new CommandFailed(
                                 Code.FAILED,
-                                "it does not get the configuration that %s has".formatted(from))
+                                "cannot fetch the configuration from %s".formatted(from))
                         .because(output.toString());
             }
         }

@@ -167,7 +167,7 @@ public record ModuleDelivery(DaemonContext context) {
         }
         for (String node : result.unreached()) {
             call.warn(
-                    "%s does not answer: it goes back to what it had when it hears this node again"
+                    "%s does not answer: it rolls back when it can reach this node again"
                             .formatted(node));
         }
         if (call.isCancelled()) {
@@ -177,7 +177,7 @@ public record ModuleDelivery(DaemonContext context) {
         }
         throw new CommandFailed(
                 Code.FAILED,
-                "%s does not take the configuration of %s, so all nodes keep the one that they had"
+                "%s did not accept the configuration of %s, so all nodes keep their previous one"
                         .formatted(result.refused(), module));
     }
 
@@ -239,7 +239,7 @@ public record ModuleDelivery(DaemonContext context) {
             if (reached.isEmpty()) {
                 throw new CommandFailed(
                         Code.UNREACHABLE,
-                        "none of these nodes is there: " + String.join(", ", nodes));
+                        "none of these nodes is reachable: " + String.join(", ", nodes));
             }
             if (!reached.contains(sessions.ownNode())) {
                 add(sessions.ownNode(), sessions.open(sessions.ownNode()));

@@ -49,7 +49,7 @@ final class Reservations {
         if (!other.isIdleFor(TIMEOUT) && !isOffline.test(other.sender)) {
             throw new CommandFailed(
                             Code.BUSY,
-                            "%s configures the module %s on several nodes just now"
+                            "%s is currently configuring the module %s on several nodes"
                                     .formatted(other.author, module))
                     .advise("try again when that has ended");
         }
@@ -62,7 +62,7 @@ final class Reservations {
         if (found == null || !found.id.equals(id)) {
             throw new CommandFailed(
                             Code.CONFLICT, "this delivery of %s has ended".formatted(module))
-                    .advise("give the command again");
+                    .advise("run the command again");
         }
         found.touch();
         return found;

@@ -157,7 +157,7 @@ public record CheckedConfiguration(@Nullable ModuleConfig config, List<Finding> 
                         vip.source().at(),
                         String.valueOf(refused.getMessage()),
                         "the rules for nftables were tried, without effect",
-                        "install nftables 1.0 or later, or correct what it names");
+                        "install nftables 1.0 or later, or fix the reported error");
             }
         }
         return findings.inReadingOrder();
@@ -175,7 +175,7 @@ public record CheckedConfiguration(@Nullable ModuleConfig config, List<Finding> 
             findings.warning(
                     user.source().at(),
                     "there is no script prestart",
-                    "an application that runs already is not stopped before the module starts",
+                    "an already running application is not stopped before the module starts",
                     "copy that of mirror.safe: it calls the stop scripts");
         }
         VirtualIp vip = config.vip();
@@ -209,7 +209,7 @@ public record CheckedConfiguration(@Nullable ModuleConfig config, List<Finding> 
                 findings.error(
                         checker.source().at(),
                         "secure=\"on\" of <module> needs " + home.authorities(),
-                        "it holds the certificates of those who sign for the other web service",
+                        "it holds the CA certificates of the other web service",
                         "copy cacert.crt from the node of that module");
             }
         }

@@ -272,7 +272,7 @@ public final class Configurator {
         if (!differences.isEmpty()) {
             List<String> pair = PairFile.read(module).nodes();
             reporter.warn(
-                    "All its nodes get what this one has by: safekit -H %s -E %s"
+                    "To apply this configuration on all its nodes: safekit -H %s -E %s"
                             .formatted(pair.isEmpty() ? "\"*\"" : String.join(",", pair), name));
         }
         String obstacle = pairs.obstacle(name);

@@ -45,7 +45,7 @@ final class Firewall {
             problem = e.toString();
         }
         reporter.warn(
-                "the firewall may not have the ports of %s as they are now (%s): run %s %s %s"
+                "the firewall may not match the current ports of %s (%s): run %s %s %s"
                         .formatted(module.name(), problem, command, action, module.name()));
     }
 }

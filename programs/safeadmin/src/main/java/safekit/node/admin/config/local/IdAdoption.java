@@ -65,7 +65,7 @@ record IdAdoption(DaemonContext context) {
             Firewall.open(modules.required(name), reporter);
         }
         reporter.step(
-                "Module %s has the id %d from now on, for the other nodes' sake"
+                "Module %s has the id %d from now on, to match the other nodes"
                         .formatted(name, id));
     }
 }

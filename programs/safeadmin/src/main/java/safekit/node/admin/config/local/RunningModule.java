@@ -64,7 +64,7 @@ public record RunningModule(String name, Modules modules, ModuleCalls calls, Rep
             if (calls.ask(name, Request.of("safeadmin", each, value), this::warn) != 0) {
                 throw new CommandFailed(
                         Problem.Code.FAILED,
-                        "the module %s did not set %s back".formatted(name, each));
+                        "the module %s did not reset %s".formatted(name, each));
             }
         }
     }
@@ -74,7 +74,7 @@ public record RunningModule(String name, Modules modules, ModuleCalls calls, Rep
         int code = calls.ask(name, Request.of("safeadmin", "config"), this::warn);
         if (code != 0) {
             throw new CommandFailed(
-                    Problem.Code.CONFLICT, "the module " + name + " did not take it over");
+                    Problem.Code.CONFLICT, "the module " + name + " did not apply the change");
         }
     }
 

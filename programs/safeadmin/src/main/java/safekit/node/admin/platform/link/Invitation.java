@@ -29,7 +29,7 @@ final class Invitation implements Answer.Handler {
     static final String CLOCK = "clock=";
 
     /** The reply to any command that a node without a cluster does not accept. */
-    static final String NOT_ALLOWED = "this node belongs to no cluster yet and does not do that";
+    static final String NOT_ALLOWED = "this node is in no cluster yet and refuses this command";
 
     private static final Set<String> ALLOWED =
             Set.of(ClusterOperations.RECEIVE.name(), InitOperations.CHECK_HERE.name());

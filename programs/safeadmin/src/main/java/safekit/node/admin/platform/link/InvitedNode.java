@@ -101,7 +101,7 @@ public final class InvitedNode implements NodeSession {
                         Code.UNREACHABLE,
                         "%s, TCP port %d does not answer (%s)"
                                 .formatted(address, Invitation.PORT, cause.getMessage()))
-                .advise("run there %s", "safekit cluster invite");
+                .advise("run %s there", "safekit cluster invite");
     }
 
     /** Whether this failure says that the node accepts the request only once it has joined. */

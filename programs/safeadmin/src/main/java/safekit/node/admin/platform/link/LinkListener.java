@@ -49,7 +49,7 @@ public final class LinkListener implements AutoCloseable {
             throws IOException, CommandFailed {
         if (inCluster || hasClusterFile) {
             throw new CommandFailed(Code.CONFLICT, "this node has a cluster.xml already")
-                    .advise("give this command on the node that is to come");
+                    .advise("run this command on the new node");
         }
         close();
         var invitation = new Invitation(here, validity);

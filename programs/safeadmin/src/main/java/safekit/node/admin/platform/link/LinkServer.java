@@ -87,7 +87,7 @@ public final class LinkServer implements AutoCloseable {
                 if (!logged && !closed) {
                     LOG.log(
                             System.Logger.Level.ERROR,
-                            "other nodes cannot give commands here: TCP port {0}: {1}",
+                            "other nodes cannot send commands here: TCP port {0}: {1}",
                             Integer.toString(address.getPort()),
                             e.getMessage());
                     logged = true;
@@ -126,8 +126,7 @@ public final class LinkServer implements AutoCloseable {
             if (!word.matches(DEADLINE + "[0-9]{1,18}")) {
                 words.add(word);
             } else if (millis >= Long.parseLong(word.substring(DEADLINE.length()))) {
-                answer.error(
-                        "Error: the command came too late and is not carried out: give it again");
+                answer.error("Error: the command arrived too late and was not run: try again");
                 return 1;
             }
         }

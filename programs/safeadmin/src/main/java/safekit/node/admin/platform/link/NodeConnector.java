@@ -40,8 +40,8 @@ public final class NodeConnector {
         if (bytes == null) {
             throw new CommandFailed(
                     Code.CONFLICT,
-                    "the cluster has no key, so no node takes orders from another one: run safekit"
-                            + " cluster genkey, and what that says");
+                    "the cluster has no key, so nodes accept no remote commands: run safekit cluster"
+                            + " genkey and follow its instructions");
         }
         config = cluster.config();
         key = ClusterKey.of(bytes);

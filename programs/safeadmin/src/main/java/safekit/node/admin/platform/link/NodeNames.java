@@ -57,7 +57,7 @@ public final class NodeNames {
         if (url.matches()) {
             throw new CommandFailed(
                     Code.NOT_FOUND,
-                    ("'%s' is no node of this cluster. To reach another cluster, set SAFEKIT_API_KEY"
+                    ("'%s' is not a node of this cluster. To reach another cluster, set SAFEKIT_API_KEY"
                                     + " and give -H only its URLs")
                             .formatted(given));
         }

@@ -184,7 +184,7 @@ public interface NodeSession extends AutoCloseable {
             @Override
             public void send(LocalMessage message) throws IOException {
                 if (closed) {
-                    throw new IOException("nobody waits for the answer any more");
+                    throw new IOException("the caller has disconnected");
                 }
                 if (message instanceof Output output) {
                     sink.accept(output);

@@ -144,7 +144,7 @@ record SeveralNodes(NodeSession.Opener sessions) {
                                         "the connection to %s ended before its answer (%s)"
                                                 .formatted(node, e.getMessage()))
                                 .advise(
-                                        "What became of the command: %s",
+                                        "To see the command's outcome: %s",
                                         "safekit -H %s cmdlog".formatted(node)));
             } catch (RuntimeException bug) { // This thread is outside the guard of the request.
                 fail(CommandGuard.failure(request.arguments().getFirst(), bug));

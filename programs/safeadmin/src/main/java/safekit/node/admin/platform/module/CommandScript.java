@@ -110,7 +110,7 @@ public final class CommandScript {
             case ScriptEnd.Exited(int code) -> code;
             case ScriptEnd.TimedOut _ -> {
                 reporter.warn(
-                        "the script %s is ended: it took longer than %d s"
+                        "the script %s was killed: it took longer than %d s"
                                 .formatted(name, TIMEOUT.toSeconds()));
                 yield ENDED;
             }

@@ -107,7 +107,7 @@ public final class Requirements {
                         directory.resolveSibling(Files.readSymbolicLink(directory)).normalize();
                 findings.error(
                         replicated.source().of("dir"),
-                        "the replicated directory %s is a link to %s, which is not there"
+                        "the replicated directory %s is a link to %s, which does not exist"
                                 .formatted(directory, target),
                         "mounts are known by real paths",
                         "mount or create that directory, and write dir=\"%s\"".formatted(target));

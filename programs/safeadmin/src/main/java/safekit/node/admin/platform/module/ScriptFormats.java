@@ -181,7 +181,7 @@ public record ScriptFormats(Path directory, ModuleConfig config) {
         if (text.startsWith(UTF_8_MARK)) {
             return new Defect(
                     "the script %s begins with a byte order mark (BOM)".formatted(file),
-                    "Linux does not recognize the first line behind it",
+                    "Linux does not recognize the first line after it",
                     "sed -i '1s/^\\xef\\xbb\\xbf//; s/\\r$//' " + name,
                     firstLine(text).endsWith("\r"));
         }
@@ -191,7 +191,7 @@ public record ScriptFormats(Path directory, ModuleConfig config) {
         if (first.endsWith("\r") && !harmless) {
             return new Defect(
                     "the script %s has Windows line ends (CRLF)".formatted(file),
-                    "Linux takes the carriage return for a part of each command",
+                    "Linux treats the carriage return as part of each command",
                     "sed -i 's/\\r$//' " + name,
                     first.startsWith("#!"));
         }

@@ -157,7 +157,7 @@ public final class ModuleProxy {
 
     private void onFailure(Thread thread, Throwable why) {
         stopped = true;
-        LOG.log(System.Logger.Level.ERROR, thread.getName() + " is silent from now on", why);
+        LOG.log(System.Logger.Level.ERROR, thread.getName() + " stops sending heartbeats", why);
     }
 
     private void execute(HeartbeatProxy.Step step) {
@@ -188,7 +188,7 @@ public final class ModuleProxy {
             file.write(generation);
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "the tuple of " + setup.home().name() + " cannot be written", e);
+                    "the generation record of " + setup.home().name() + " cannot be written", e);
         }
     }
 

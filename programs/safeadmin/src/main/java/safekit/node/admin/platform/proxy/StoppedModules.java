@@ -78,7 +78,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
                     module,
                     expected.getMessage());
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.ERROR, "nobody stands in for {0}: {1}", module, e);
+            LOG.log(System.Logger.Level.ERROR, "cannot send heartbeats for {0}: {1}", module, e);
         }
     }
 
@@ -189,7 +189,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
         } catch (IOException broken) { // The proxy must start nevertheless.
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "{0}: changes are not told: {1}",
+                    "{0}: changes cannot be detected: {1}",
                     files.name(),
                     broken);
         }
@@ -218,7 +218,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
         try {
             return paired(files, config);
         } catch (IOException broken) {
-            LOG.log(System.Logger.Level.ERROR, "{0}: taken for paired: {1}", files.name(), broken);
+            LOG.log(System.Logger.Level.ERROR, "{0}: assumed paired: {1}", files.name(), broken);
             return !config.directories().isEmpty();
         }
     }

@@ -83,7 +83,7 @@ public final class BootStarts {
                     Files.deleteIfExists(file);
                 }
             } catch (IOException | CommandFailed e) {
-                LOG.log(ERROR, "module {0}, start with the machine: {1}", name, e);
+                LOG.log(ERROR, "module {0}, start at boot: {1}", name, e);
             }
         }
     }

@@ -71,6 +71,6 @@ public record Endings(Records records) {
                     .advise("\n%s shows what to do next", "safekit status -m " + module);
         }
         return failure.because(of(module).reason())
-                .advise("\n%s tells how it came to that", "safekit why -m " + module);
+                .advise("\n%s shows what led to that", "safekit why -m " + module);
     }
 }

@@ -44,8 +44,7 @@ public final class Stops {
         boolean warned = false;
         while (isStopping(module)) {
             if (reporter.isAbandoned()) {
-                throw new CommandFailed(
-                        Problem.Code.CANCELLED, "nobody waits for this command any more");
+                throw new CommandFailed(Problem.Code.CANCELLED, "the caller has disconnected");
             }
             failIfStopRequested(module, command, before);
             if (!warned && notice.hasPassed()) {
@@ -69,7 +68,7 @@ public final class Stops {
             throws CommandFailed {
         if (stopRequests.getOrDefault(module, 0) != requestsBefore) {
             throw new CommandFailed(Problem.Code.CANCELLED, command + " given up")
-                    .because("the module %s was ordered to stop meanwhile".formatted(module));
+                    .because("the module %s received a stop command meanwhile".formatted(module));
         }
     }
 

@@ -291,7 +291,7 @@ public final class SupervisedProcess {
                     .formatted(silentMillis);
         }
         if (forced || code == BY_FORCE) {
-            return "the process of the module was ended by force, as ordered";
+            return "the process of the module was killed on request";
         }
         if (code == DIED) {
             return "the process of the module died without an exit code";

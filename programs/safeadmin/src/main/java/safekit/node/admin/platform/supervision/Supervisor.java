@@ -89,7 +89,7 @@ public final class Supervisor implements AutoCloseable {
             try {
                 adopt(name, newBoot);
             } catch (IOException | RuntimeException e) {
-                LOG.log(ERROR, "the module " + name + " is not taken up", e);
+                LOG.log(ERROR, "the module " + name + " cannot be adopted", e);
             }
         }
     }
@@ -148,7 +148,8 @@ public final class Supervisor implements AutoCloseable {
     }
 
     private static CommandFailed busy(String name) {
-        return new CommandFailed(Problem.Code.BUSY, "another command works on the module " + name)
+        return new CommandFailed(
+                        Problem.Code.BUSY, "another command is working on the module " + name)
                 .advise("wait for it");
     }
 
@@ -416,7 +417,7 @@ public final class Supervisor implements AutoCloseable {
         try {
             proxies.begin(name, incarnation);
         } catch (RuntimeException e) {
-            LOG.log(ERROR, "nobody stands in for the module " + name, e);
+            LOG.log(ERROR, "cannot send heartbeats for the module " + name, e);
         }
         if (code == SupervisedProcess.IN_ORDER || code == SupervisedProcess.BY_FORCE) {
             SupervisedProcess.forget(modules.home(name));

@@ -213,7 +213,7 @@ public final class MirrorPairs {
         if (!nodes.contains(peer) || peer.equals(own)) {
             throw new CommandFailed(
                     Code.INVALID_ARGUMENT,
-                    "'%s' is no other node of the cluster, which has %s"
+                    "'%s' is not another node of the cluster, which has %s"
                             .formatted(peer, String.join(", ", nodes)));
         }
         PairFile stored = PairFile.read(module);

@@ -106,7 +106,7 @@ public final class Volumes {
         try {
             return GenerationFile.read(module.generationSlots()).anchor();
         } catch (IOException e) {
-            LOG.log(DEBUG, "{0} has no readable tuple: {1}", module.name(), e);
+            LOG.log(DEBUG, "{0} has no readable generation record: {1}", module.name(), e);
             return 0;
         }
     }

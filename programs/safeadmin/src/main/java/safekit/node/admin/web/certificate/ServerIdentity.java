@@ -35,7 +35,7 @@ record ServerIdentity(List<X509Certificate> chain, WebSettings.TlsIdentity tls) 
         }
         throw new UnusableCertificate(
                 files.key().path(),
-                "is not the key of the certificate in %s, or is no RSA, NIST EC or EdDSA key"
+                "is not the key of the certificate in %s, or is not an RSA, NIST EC or EdDSA key"
                         .formatted(files.certificate().path()));
     }
 

@@ -101,7 +101,7 @@ final class GatewayConnection {
         try {
             decoder.add(read(length));
             if (!(decoder.next() instanceof Request request)) {
-                throw new IOException("a message that is no request");
+                throw new IOException("a message that is not a request");
             }
             if (request.arguments().size() + request.environment().size() > MAX_ELEMENTS) {
                 throw new IOException("a request with too many parameters");

@@ -183,7 +183,7 @@ class SeveralNodesTest {
         try (MessageChannel node2 = new NodeConnector(HOME, cluster(KEY)).connect("node2")) {
             assertThat(node2.ask(late, output -> said.append(output.text()))).isEqualTo(1);
         }
-        assertThat(said).contains("the command came too late");
+        assertThat(said).contains("the command arrived too late");
         assertThat(taken).isEmpty();
     }
 
