@@ -347,7 +347,6 @@ public final class ChangeHandlers {
     /**
      * @param change null to apply the files as the administrator has edited them
      */
-    /** Plans a change and, unless this is a dry run, makes it. Null stands for the edited files. */
     public ChangePlan run(@Nullable Change change, Call call) throws IOException, CommandFailed {
         var review = new ChangeReview(context, call);
         if (call.has(Common.DRY_RUN)) {

@@ -86,8 +86,6 @@ public final class Sandbox {
         files = SandboxFiles.of(process.id());
     }
 
-    /** Whether this node has the package systemd-container. */
-
     /** Why this node cannot build a sandbox; empty if it can. */
     public static Optional<Text> obstacle(ModuleHome module, String node) {
         if (!Systemctl.SYSTEM.isBooted()) {

@@ -227,6 +227,7 @@ public final class Requirements {
         }
     }
 
+    /** Whether this node has the package systemd-container. */
     public static boolean hasNspawn() {
         return Files.isExecutable(Path.of("/usr/bin/systemd-nspawn"));
     }
