@@ -19,8 +19,7 @@ public final class Access {
             checkWeb(arguments);
         }
         if (arguments.has(Common.NODES) && operation.is(Trait.THIS_NODE_ONLY)) {
-            throw new CommandFailed(
-                            Problem.Code.INVALID_ARGUMENT, operation.name() + " is for one node")
+            throw CommandFailed.invalid(operation.name() + " is for one node")
                     .advise("%s, without -H", "safekit " + operation.name());
         }
     }

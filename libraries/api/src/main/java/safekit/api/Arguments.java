@@ -27,9 +27,7 @@ public final class Arguments<R extends Result> {
         for (String word : words) {
             int sign = word.indexOf('=');
             if (sign < 0) {
-                throw new CommandFailed(
-                        Problem.Code.INVALID_ARGUMENT,
-                        "'" + word + "' is not an option, expected name=value");
+                throw CommandFailed.invalid("'" + word + "' is not an option, expected name=value");
             }
             values.put(word.substring(0, sign), word.substring(sign + 1));
         }
@@ -52,8 +50,7 @@ public final class Arguments<R extends Result> {
                                     && parameter.type() != Parameter.Type.ANY_TEXT
                                     && parameter.type() != Parameter.Type.BYTES);
             if (missing && parameter.isRequired()) {
-                throw new CommandFailed(
-                        Problem.Code.INVALID_ARGUMENT,
+                throw CommandFailed.invalid(
                         "%s needs the option %s".formatted(operation.name(), parameter.key()));
             }
             if (value != null) {

@@ -26,6 +26,17 @@ public final class CommandFailed extends Exception {
         this.exitCode = exitCode;
     }
 
+    /** A failure because of an invalid argument. */
+    public static CommandFailed invalid(String message) {
+        return new CommandFailed(Problem.Code.INVALID_ARGUMENT, message);
+    }
+
+    public static void require(boolean validArgument, String message) throws CommandFailed {
+        if (!validArgument) {
+            throw invalid(message);
+        }
+    }
+
     /** This failure with its underlying reason. */
     public CommandFailed because(String cause) {
         return with(cause, problem.advice(), problem.nextSteps());

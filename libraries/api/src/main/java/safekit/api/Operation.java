@@ -124,6 +124,10 @@ public record Operation<R extends Result>(
         return new Arguments<>(this, Map.of());
     }
 
+    public Arguments<R> forModule(String module) {
+        return arguments().with(Common.MODULE, module);
+    }
+
     /** The operations of one catalog class, in the order of their definition. */
     public static final class Subject {
         private final Group group;

@@ -1,5 +1,7 @@
 package safekit.api;
 
+import static safekit.api.CommandFailed.invalid;
+
 import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -223,9 +225,5 @@ public record Parameter<T>(
         } catch (IllegalArgumentException e) {
             throw invalid(key + " is not valid Base64").because(String.valueOf(e.getMessage()));
         }
-    }
-
-    private static CommandFailed invalid(String message) {
-        return new CommandFailed(Problem.Code.INVALID_ARGUMENT, message);
     }
 }

@@ -77,8 +77,7 @@ final class Features {
                         context.client(), board, store, status::lastKnown, web::consoleUrl));
         var arbiter = daemon.add(new ArbiterFeature(context, board, store));
         daemon.add(new BackupFeature(context, board, records, store));
-        daemon.add(
-                new InitFeature(context, cluster.topology(), arbiter.changes(), config.changes()));
+        daemon.add(new InitFeature(context, cluster, arbiter.changes(), config.changes()));
         daemon.add(new SupportFeature(home));
         return web;
     }

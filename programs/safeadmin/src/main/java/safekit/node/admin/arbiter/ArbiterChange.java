@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Comparison;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ArbiterOperations;
@@ -142,7 +141,7 @@ public record ArbiterChange(DaemonContext context, Buckets buckets) {
             buckets.prepare(module, BucketArguments.url(arbiter), true, pair, sessions, call);
             return;
         }
-        var forget = LockOperations.FORGET.arguments().with(Common.MODULE, module);
+        var forget = LockOperations.FORGET.forModule(module);
         sessions.call(arbiter, call.request(forget));
     }
 
@@ -154,7 +153,7 @@ public record ArbiterChange(DaemonContext context, Buckets buckets) {
         ModuleConfig config = context.modules().active(name);
         Heart heart = config == null ? null : config.heart();
         if (config == null || heart == null) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, name + " is not a mirror")
+            throw CommandFailed.invalid(name + " is not a mirror")
                     .because("only a mirror can have an arbiter");
         }
         PairFile pair = PairFile.read(module);

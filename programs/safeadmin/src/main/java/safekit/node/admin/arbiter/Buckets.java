@@ -11,7 +11,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ArbiterOperations;
 import safekit.core.base.BucketUrl;
@@ -128,8 +127,7 @@ public record Buckets(Home home, SharedEntries entries) {
         Map<String, String> missed = entries.exchangeWithAll();
         var read =
                 ArbiterOperations.READ_BUCKET
-                        .arguments()
-                        .with(Common.MODULE, module)
+                        .forModule(module)
                         .with(ArbiterOperations.NODE, url.toString());
         for (String node : pair) {
             try (NodeSession session = sessions.open(node)) {

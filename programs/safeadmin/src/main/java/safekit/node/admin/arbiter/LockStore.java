@@ -103,8 +103,7 @@ public final class LockStore {
             throws IOException, CommandFailed {
         if (LongStream.of(request.number(), request.steps().own(), request.steps().peer())
                 .anyMatch(number -> number < 0 || number >= StoredLock.NUMBER_LIMIT)) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "a number of the request is out of range");
+            throw CommandFailed.invalid("a number of the request is out of range");
         }
         Entry entry = enter(module);
         try {
@@ -194,8 +193,7 @@ public final class LockStore {
     /** Returns the module's entry with its mutex locked. */
     private Entry enter(String module) throws IOException, CommandFailed {
         if (!Modules.isName(module)) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "'%s' is not a module name".formatted(module));
+            throw CommandFailed.invalid("'%s' is not a module name".formatted(module));
         }
         Entry entry = entries.computeIfAbsent(module, _ -> new Entry());
         if (Interrupts.orFail(

@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Done;
-import safekit.api.Problem.Code;
 import safekit.api.catalog.ArbiterOperations;
 import safekit.node.admin.platform.link.NodeSession;
 import safekit.node.admin.platform.operation.Call;
@@ -96,7 +95,7 @@ final class TrialPeer implements StoreTrial.Peer, AutoCloseable {
         synchronized void answer(Call call) throws IOException, CommandFailed {
             LockLocation scratch = LockLocation.parse(call.get(ArbiterOperations.LOCATION));
             if (scratch == null) {
-                throw new CommandFailed(Code.INVALID_ARGUMENT, "the location is incomplete");
+                throw CommandFailed.invalid("the location is incomplete");
             }
             if (call.get(ArbiterOperations.TASK).equals("END")) {
                 disconnect();

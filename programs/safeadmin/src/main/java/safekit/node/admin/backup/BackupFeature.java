@@ -1,5 +1,7 @@
 package safekit.node.admin.backup;
 
+import static safekit.api.CommandFailed.require;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -209,12 +211,6 @@ public final class BackupFeature implements Feature {
     private static <T> T given(Call call, Parameter<T> parameter, T stored) {
         T value = call.find(parameter);
         return value == null || value.toString().isEmpty() ? stored : value;
-    }
-
-    private static void require(boolean valid, String message) throws CommandFailed {
-        if (!valid) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, message);
-        }
     }
 
     /** Also works for a module that was uninstalled. */

@@ -58,8 +58,7 @@ record FreezeHandlers(Mirrors mirrors) {
     static int limit(Call call, Parameter<Integer> parameter, int usual) throws CommandFailed {
         int value = Objects.requireNonNullElse(call.find(parameter), usual);
         if (value < 1) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, parameter.option() + " must be at least 1");
+            throw CommandFailed.invalid(parameter.option() + " must be at least 1");
         }
         return value;
     }

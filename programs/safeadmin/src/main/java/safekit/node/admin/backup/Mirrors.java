@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Problem.Code;
 import safekit.core.base.DisplayState;
@@ -83,7 +82,7 @@ record Mirrors(DaemonContext context, Records records) {
 
     /** Runs an operation for the call's module on the other node, and returns its output. */
     String askPeer(Operation<?> operation, Call call) throws IOException, CommandFailed {
-        var request = call.request(operation.arguments().with(Common.MODULE, call.module()));
+        var request = call.request(operation.forModule(call.module()));
         return context.client().sessions(call).call(peer(call.module()), request).strip();
     }
 }

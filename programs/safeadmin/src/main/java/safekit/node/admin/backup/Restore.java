@@ -86,8 +86,7 @@ final class Restore {
                         "After the download the application is restarted. Failover is not possible until the secondary has resynced.");
             }
         } else if (!call.has(BackupOperations.YES)) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "a restore replaces the module's data: read its plan with --dry-run, then agree with --yes");
         } else if (!restoring.add(module)) {
             throw new CommandFailed(Code.BUSY, "a backup is being restored into " + module)
@@ -147,7 +146,7 @@ final class Restore {
             return true;
         }
         boolean isRestartPending = marks.isRestartPending(module);
-        var status = MonitoringOperations.STATUS.arguments().with(Common.MODULE, module);
+        var status = MonitoringOperations.STATUS.forModule(module);
         for (ClusterStatus.Module each : handlers.invoke(status, call).modules()) {
             for (ClusterStatus.Instance instance : each.nodes()) {
                 if (Set.of("PRIM", "ALONE", "SECOND").contains(instance.state())
@@ -358,6 +357,6 @@ final class Restore {
     }
 
     private void invoke(Operation<?> operation, Call call) throws IOException, CommandFailed {
-        handlers.invoke(operation.arguments().with(Common.MODULE, call.module()), call);
+        handlers.invoke(operation.forModule(call.module()), call);
     }
 }

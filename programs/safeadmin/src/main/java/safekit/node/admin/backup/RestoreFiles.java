@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import safekit.api.CommandFailed;
-import safekit.api.Problem.Code;
 import safekit.api.catalog.BackupOperations;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.replication.backup.DataSize;
@@ -28,8 +27,7 @@ record RestoreFiles(Mirrors mirrors, Call call) {
                         : defaultWorkParent();
         if (!parent.toFile().isDirectory()
                 || directories().stream().anyMatch(parent.toRealPath()::startsWith)) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "--work needs an existing directory outside the replicated ones");
         }
         return parent.toRealPath();

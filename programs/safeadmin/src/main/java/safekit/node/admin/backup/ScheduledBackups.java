@@ -108,7 +108,7 @@ final class ScheduledBackups implements ProblemBoard.Source {
     }
 
     private void runJob(String module) {
-        var backup = BackupOperations.NOW.arguments().with(Common.MODULE, module);
+        var backup = BackupOperations.NOW.forModule(module);
         try (NodeSession session = mirrors.context().client().local(NodeClient.ROOT)) {
             session.call(NodeClient.request(backup.with(Common.USER, "safekit:schedule")));
         } catch (IOException | CommandFailed e) {

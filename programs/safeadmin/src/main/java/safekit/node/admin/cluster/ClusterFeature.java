@@ -1,10 +1,17 @@
 package safekit.node.admin.cluster;
 
+import java.io.IOException;
+import java.util.List;
+import safekit.api.CommandFailed;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.link.LinkListener;
+import safekit.node.admin.platform.link.NodeNames;
+import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterChecks;
+import safekit.node.cluster.ClusterCommands;
 import safekit.node.problem.ProblemBoard;
 
 /** Configures the cluster's nodes and networks. */
@@ -12,35 +19,61 @@ public final class ClusterFeature implements Feature {
     private final DaemonContext context;
     private final ProblemBoard board;
     private final LinkListener listener;
-    private final Topology topology;
+    private final UnfinishedCluster unfinished;
 
     public ClusterFeature(DaemonContext context, ProblemBoard board, LinkListener listener) {
         this.context = context;
         this.board = board;
         this.listener = listener;
-        topology = new Topology(context);
-    }
-
-    public Topology topology() {
-        return topology;
+        unfinished = new UnfinishedCluster(context.client());
     }
 
     @Override
     public void register(Handlers handlers) {
         new ClusterHandlers(context, new LocalClusterChange(context)).register(handlers);
         new ClusterDraftHandlers(context).register(handlers);
-        new TopologyHandlers(topology, context.cluster(), listener).register(handlers);
+        new TopologyHandlers(this, context.cluster(), listener).register(handlers);
     }
 
     @Override
     public void start() {
         board.addSource(
                 "the host names", () -> ClusterChecks.unresolvedNames(context.cluster().current()));
-        topology.recover();
+        unfinished.interrupted(); // Continues a change that the previous safeadmin did not finish.
+    }
+
+    /**
+     * Applies this node's edited cluster.xml on these nodes.
+     *
+     * @param nodes the value of {@code -H}
+     * @param lock {@code lock}, {@code unlock} or empty
+     */
+    void export(String nodes, String lock, boolean stopModules, Call call)
+            throws IOException, CommandFailed {
+        Cluster now = context.cluster().required();
+        List<String> named = NodeNames.parse(nodes, now.config());
+        ClusterCommands.Content content = context.cluster().pack(call);
+        String user = call.caller().user();
+        var sessions =
+                new NextSessions(context.client(), now, content, user, context.members()::isDown);
+        new ClusterDelivery(call, ClusterDelivery.options(lock, stopModules), unfinished)
+                .run(named, sessions, content);
+    }
+
+    /**
+     * Adds the node that shows this invitation code, or creates a cluster with it.
+     *
+     * @param name empty for its host name
+     */
+    public void join(String address, String code, String name, Call call)
+            throws IOException, CommandFailed {
+        var delivery = new ClusterDelivery(call, ClusterDelivery.options("", false), unfinished);
+        new ClusterJoin(context, call, context.cluster().current())
+                .run(address, code, name, delivery);
     }
 
     @Override
     public void close() {
-        topology.close();
+        unfinished.close();
     }
 }

@@ -52,7 +52,7 @@ record ClusterFileHandlers(Home home, LocalClusterChange change) {
     private ClusterCheck confcheck(Call call) throws IOException, CommandFailed {
         if (call.has(CONTENT)) {
             if (call.has(FILE)) {
-                throw new CommandFailed(Code.INVALID_ARGUMENT, "give either a file or its content");
+                throw CommandFailed.invalid("give either a file or its content");
             }
             Path draft = draft();
             try {
@@ -73,8 +73,7 @@ record ClusterFileHandlers(Home home, LocalClusterChange change) {
 
     private FileInfo write(Call call) throws IOException, CommandFailed {
         if (call.has(SOURCE) == call.has(CONTENT)) {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                             "cluster file write needs exactly one source for the new content")
                     .advise("name a file with --from");
         }

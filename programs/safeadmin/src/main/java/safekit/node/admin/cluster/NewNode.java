@@ -35,8 +35,7 @@ public record NewNode(InvitedNode invited, String address) {
         String same = sameAddress(config);
         if (!same.isEmpty()) {
             if (!asked.isEmpty() && !asked.equals(same)) {
-                throw new CommandFailed(
-                        Code.INVALID_ARGUMENT,
+                throw CommandFailed.invalid(
                         "this node has the address of %s in cluster.xml: leave its name '%s' out"
                                 .formatted(same, asked));
             }
@@ -71,8 +70,7 @@ public record NewNode(InvitedNode invited, String address) {
 
     private static String valid(String name) throws CommandFailed {
         if (!Names.isValid(name)) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "'%s' cannot be the name of the new node (expected %s): give another one after the code"
                             .formatted(name, Names.EXPECTED));
         }

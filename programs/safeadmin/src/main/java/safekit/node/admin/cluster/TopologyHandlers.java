@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem.Code;
 import safekit.api.catalog.ClusterOperations;
 import safekit.api.catalog.ModuleOperations;
 import safekit.api.cluster.InvitationCode;
@@ -18,7 +17,7 @@ import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.OwnNode;
 
 /** Changes the cluster on several nodes, and adds nodes to it. */
-record TopologyHandlers(Topology topology, ClusterCommands clusters, LinkListener listener) {
+record TopologyHandlers(ClusterFeature topology, ClusterCommands clusters, LinkListener listener) {
     void register(Handlers handlers) {
         handlers.add(ClusterOperations.INVITE, this::invite);
         handlers.addAction(
@@ -48,7 +47,7 @@ record TopologyHandlers(Topology topology, ClusterCommands clusters, LinkListene
     }
 
     private static void refuseOwnKeys(Call call, String... instead) throws CommandFailed {
-        throw new CommandFailed(Code.INVALID_ARGUMENT, call.operation().name() + " is for one node")
+        throw CommandFailed.invalid(call.operation().name() + " is for one node")
                 .because("with -H each would get a key of its own")
                 .advise(instead.length == 1 ? "use: %s" : "use: %s, then %s", instead);
     }
@@ -68,8 +67,7 @@ record TopologyHandlers(Topology topology, ClusterCommands clusters, LinkListene
 
     private void export(Call call) throws IOException, CommandFailed {
         if (!call.has(Common.NODES)) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "-G needs nodes")
-                    .advise("%s", "safekit -H \"*\" -G");
+            throw CommandFailed.invalid("-G needs nodes").advise("%s", "safekit -H \"*\" -G");
         }
         topology.export(
                 call.get(Common.NODES),

@@ -58,7 +58,7 @@ record DeliveryHandlers(DaemonContext context, DeliveryReceiver receiver) {
     private ExportedModule export(Call call) throws IOException, CommandFailed {
         String module = call.get(ModuleOperations.EXPORTED);
         if (!call.has(Common.NODES)) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "-E needs a list of nodes")
+            throw CommandFailed.invalid("-E needs a list of nodes")
                     .advise(
                             "name them with -H, as in %s",
                             "safekit -H \"*\" -E " + Modules.valid(module));

@@ -7,7 +7,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.Base64;
 import java.util.List;
 import safekit.api.CommandFailed;
-import safekit.api.Problem.Code;
 import safekit.core.config.Finding;
 import safekit.linux.file.FileTree;
 import safekit.node.home.Home;
@@ -68,8 +67,7 @@ record DraftScripts(Path saved, Path directory) implements AutoCloseable {
     }
 
     private static CommandFailed invalid() {
-        return new CommandFailed(
-                Code.INVALID_ARGUMENT,
+        return CommandFailed.invalid(
                 "each entry of scripts must be NAME:BASE64 or NAME:-, where NAME is a file in bin");
     }
 

@@ -57,8 +57,7 @@ record FencingHandlers(DaemonContext context) {
     private static void storeSecret(Call call) throws IOException, CommandFailed {
         String name = call.get(FencingOperations.NAME);
         if (!name.matches("[A-Za-z0-9][\\w.-]{0,199}")) {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                             "'%s' is not a valid name for a secret file".formatted(name))
                     .advise("use letters, digits and the characters . _ -, without a directory");
         }

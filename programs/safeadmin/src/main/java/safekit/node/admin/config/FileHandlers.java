@@ -13,7 +13,6 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.function.Consumer;
 import safekit.api.Caller;
 import safekit.api.CommandFailed;
-import safekit.api.Problem.Code;
 import safekit.api.catalog.DraftOperations;
 import safekit.api.catalog.ModuleFileOperations;
 import safekit.api.config.ArchivePiece;
@@ -50,8 +49,7 @@ record FileHandlers(DaemonContext context, Installer installer, DeliveryReceiver
 
     private FileInfo write(Call call) throws IOException, CommandFailed {
         if (call.has(SOURCE) == call.has(CONTENT)) {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                             "module file write needs exactly one source for the new content")
                     .advise("name a file with --from");
         }

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem.Code;
 import safekit.api.catalog.ModuleOperations;
 import safekit.api.config.InstalledModule;
 import safekit.api.config.ModuleIdList;
@@ -54,16 +53,14 @@ record InstallHandlers(DaemonContext context, Installer installer, DeliveryRecei
     private InstalledModule install(Call call) throws IOException, CommandFailed {
         Integer id = call.find(ModuleOperations.NEW_ID);
         if (id != null && id == 0) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "a module id is at least 1");
+            throw CommandFailed.invalid("a module id is at least 1");
         }
         if (Stream.of(ARCHIVE, TEMPLATE, UPLOAD).filter(call::has).count() > 1) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "module install takes only one of file, template and content");
         }
         if (call.text(TEMPLATE).startsWith("/")) {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT, "a template has a name, not an absolute path")
+            throw CommandFailed.invalid("a template has a name, not an absolute path")
                     .advise("%s lists the names", "safekit module templates");
         }
         deliveries.beforeLocalChange(call.module());
@@ -110,9 +107,7 @@ record InstallHandlers(DaemonContext context, Installer installer, DeliveryRecei
             }
         }
         if (id < 1 || id > Installation.LARGEST_ID) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
-                    "a module id is between 1 and " + Installation.LARGEST_ID);
+            throw CommandFailed.invalid("a module id is between 1 and " + Installation.LARGEST_ID);
         }
         Cluster applied = context.cluster().current();
         return portList(

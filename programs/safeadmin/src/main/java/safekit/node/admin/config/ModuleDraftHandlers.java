@@ -172,8 +172,7 @@ record ModuleDraftHandlers(DaemonContext context) {
                         && !call.has(DraftOperations.SCRIPTS)
                         && Arrays.equals(content, EditableFiles.readLimited(module.userconfig()));
         return DraftOperations.MODULE_IMPACT_HERE
-                .arguments()
-                .with(Common.MODULE, module.name())
+                .forModule(module.name())
                 .with(DraftOperations.CONTENT, content)
                 .with(DraftOperations.MODULE_ID, context.modules().id(module))
                 .with(DraftOperations.KEY_SIGNATURE, key)

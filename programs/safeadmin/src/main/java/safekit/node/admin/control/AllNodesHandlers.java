@@ -54,8 +54,7 @@ public record AllNodesHandlers(DaemonContext context) {
     public static void checkDiscard(Call call, ControlPlan.Situation known) throws CommandFailed {
         if (call.has(ControlOperations.DISCARD_OTHER)
                 && !(call.has(ControlOperations.SOURCE) && known.isReplicated())) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "--discard is only for the first start of a mirror, with --source");
         }
     }

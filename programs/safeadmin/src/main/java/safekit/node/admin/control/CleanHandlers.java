@@ -42,8 +42,7 @@ record CleanHandlers(DaemonContext context, BootStarts boots, Records records) {
                         : List.of(context.modules().required(only).name());
         if (target.equals("process")) {
             if (only == null) {
-                throw new CommandFailed(
-                                Code.INVALID_ARGUMENT,
+                throw CommandFailed.invalid(
                                 "clean process needs -m AM, because it kills that module")
                         .advise("%s stops all modules cleanly", "safekit shutdown");
             }

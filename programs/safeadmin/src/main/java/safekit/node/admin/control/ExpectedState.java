@@ -44,12 +44,11 @@ public record ExpectedState(DaemonContext context) implements Handler.Action {
             if (words.length > 2
                     || !isOneOf(words[0], ModuleState.values())
                     || (words.length == 2 && !isOneOf(words[1], Substate.values()))) {
-                throw new CommandFailed(
-                                Code.INVALID_ARGUMENT, "'%s' is not a module state".formatted(part))
+                throw CommandFailed.invalid("'%s' is not a module state".formatted(part))
                         .advise("give a state such as PRIM or PRIM Ready");
             }
             if (module.isEmpty()) {
-                throw new CommandFailed(Code.INVALID_ARGUMENT, "an expected state needs a module");
+                throw CommandFailed.invalid("an expected state needs a module");
             }
             DisplayState current = lookup.on(node);
             if (!current.state().name().equals(words[0])

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Progress;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.core.base.DisplayState;
@@ -94,8 +93,7 @@ final class ResyncProgress {
         }
         var get =
                 MonitoringOperations.GET
-                        .arguments()
-                        .with(Common.MODULE, module)
+                        .forModule(module)
                         .with(MonitoringOperations.RESOURCE, name);
         return context.client()
                 .askText(context.settings().peer(module), NodeClient.request(get), INTERVAL)

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.ZoneId;
 import safekit.api.CommandFailed;
-import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
@@ -53,7 +52,7 @@ record StartHandlers(DaemonContext context, BootStarts boots, Records records) {
         String date = call.get(ControlOperations.SINCE);
         long since = DateArgument.parse(date, ZoneId.systemDefault());
         if (since <= 0) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "'%s' is before 1970".formatted(date));
+            throw CommandFailed.invalid("'%s' is before 1970".formatted(date));
         }
         start(new Start(Command.second, false, false, since), call);
     }

@@ -118,8 +118,7 @@ record WaitHandlers(DaemonContext context, BootStarts boots, Records records) {
         Mode mode = config == null ? Mode.MIRROR : config.mode();
         boolean mirror = mode == Mode.MIRROR;
         if (state != ModuleState.STOP && mirror == (state == ModuleState.UP)) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "'%s' is not a state of a %s module, expected: %s"
                             .formatted(
                                     state,

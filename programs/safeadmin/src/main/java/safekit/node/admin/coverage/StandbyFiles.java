@@ -163,7 +163,7 @@ public record StandbyFiles(DaemonContext context) {
         String real = FileTree.parent(file).toRealPath().resolve(file.getFileName()).toString();
         if (UsedFiles.belongsToNode(real)
                 || covered(context).stream().anyMatch(each -> Paths.contains(each, real))) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, real + " cannot be copied")
+            throw CommandFailed.invalid(real + " cannot be copied")
                     .because(
                             UsedFiles.belongsToNode(real)
                                     ? "each node needs its own"

@@ -1,11 +1,11 @@
 /**
  * Reports data that an application writes outside its replicated directories.
  *
- * <p>{@link safekit.node.admin.coverage.CoverageMonitor} collects the files that an {@code
- * Application} has open and its {@code ClosedFiles}. {@code safekit.core.replication.coverage}
- * decides which of them matter, and {@code Findings} keeps those.
+ * <p>{@link CoverageMonitor} collects the files that an {@code Application} has open and its {@code
+ * ClosedFiles}. {@code safekit.core.replication.coverage} decides which of them matter, and {@code
+ * Findings} keeps those.
  *
- * <p>{@link safekit.node.admin.coverage.ComparisonMonitor} does the same for what it only reads: a
- * {@code FileSurvey} finds those files, and {@code StandbyFiles} compares and copies them.
+ * <p>{@link ComparisonMonitor} does the same for what it only reads: a {@code FileSurvey} finds
+ * those files, and {@code StandbyFiles} compares and copies them.
  */
 package safekit.node.admin.coverage;

@@ -26,8 +26,7 @@ record ImageHandlers(DaemonContext context) {
         String size = call.get(ImageOperations.SIZE);
         long bytes = Image.bytes(size);
         if (bytes == 0) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "'%s' is not %s".formatted(size, Image.SIZES));
+            throw CommandFailed.invalid("'%s' is not %s".formatted(size, Image.SIZES));
         }
         run(call, "grow", bytes);
     }
@@ -56,8 +55,7 @@ record ImageHandlers(DaemonContext context) {
             return all.getFirst();
         }
         if (!all.contains(named)) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "--directory must be " + String.join(" or ", all));
+            throw CommandFailed.invalid("--directory must be " + String.join(" or ", all));
         }
         return named;
     }

@@ -209,8 +209,7 @@ record QuarantineHandlers(DaemonContext context, ProblemBoard board) {
             for (ReplicatedDirectory each : directories) {
                 Path directory = Path.of(each.directory());
                 if (to.startsWith(Files.exists(directory) ? directory.toRealPath() : directory)) {
-                    throw new CommandFailed(
-                            Code.INVALID_ARGUMENT,
+                    throw CommandFailed.invalid(
                             "%s is inside %s, which the module %s replicates"
                                     .formatted(to, directory, name));
                 }
@@ -224,8 +223,7 @@ record QuarantineHandlers(DaemonContext context, ProblemBoard board) {
         boolean every = call.text(QuarantineOperations.IDS).equals(ALL);
         List<String> ids = every ? all.ids() : List.of(existingId(all, call));
         if (every && !call.has(QuarantineOperations.CONFIRMED)) {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                             "this removes %d quarantines for ever".formatted(ids.size()))
                     .advise("%s", "safekit quarantine purge all yes -m " + module.name());
         }

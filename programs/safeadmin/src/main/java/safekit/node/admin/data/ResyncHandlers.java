@@ -107,7 +107,7 @@ public record ResyncHandlers(DaemonContext context, Records records) {
         ModuleHome module = replicating(call);
         String uid = call.get(ReplicationOperations.BACKUP_ID);
         if (!SyncPolicy.isUid(uid)) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "'%s' names no backup".formatted(uid))
+            throw CommandFailed.invalid("'%s' names no backup".formatted(uid))
                     .because(
                             "expected 1 to %d letters, digits or signs without blank"
                                     .formatted(SyncPolicy.UID_MAX));

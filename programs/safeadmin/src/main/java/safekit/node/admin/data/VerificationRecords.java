@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.catalog.ReplicationOperations;
 import safekit.api.replication.VerificationReport;
 import safekit.core.base.DisplayState;
@@ -70,7 +69,7 @@ final class VerificationRecords implements ProblemBoard.Source {
                 quoted.substring(0, Math.min(quoted.length(), MAX_LENGTH))
                                 .replaceAll("\\p{Cc}", "?")
                         + (report.differenceCount() > MAX_QUOTED ? "; ..." : "");
-        var request = ReplicationOperations.VERIFIED.arguments().with(Common.MODULE, call.module());
+        var request = ReplicationOperations.VERIFIED.forModule(call.module());
         for (String node : context.nodes().of(context.configured(call))) {
             try {
                 var _ =
@@ -176,8 +175,7 @@ final class VerificationRecords implements ProblemBoard.Source {
             session.call(
                     NodeClient.request(
                             ReplicationOperations.RFSVERIFY
-                                    .arguments()
-                                    .with(Common.MODULE, module)
+                                    .forModule(module)
                                     .with(ReplicationOperations.SLOW, true)));
             return "";
         } catch (IOException | CommandFailed e) {

@@ -1,5 +1,7 @@
 package safekit.node.admin.drill;
 
+import static safekit.api.CommandFailed.require;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +14,6 @@ import safekit.api.Role;
 import safekit.api.catalog.Catalog;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.DrillOperations;
-import safekit.api.catalog.MonitoringOperations;
 import safekit.api.drill.DrillReply;
 import safekit.api.drill.DrillReport;
 import safekit.api.job.JobSummary;
@@ -132,7 +133,7 @@ public final class DrillFeature implements Feature {
     private DrillReport drill(Call call) throws IOException, CommandFailed {
         String module = context.configured(call).name();
         checkArguments(call);
-        Language language = language(call);
+        Language language = call.language();
         if (call.has(DrillOperations.ISOLATED)) {
             return isolated.drill(call, language);
         }
@@ -191,16 +192,10 @@ public final class DrillFeature implements Feature {
                 "a drill interrupts the application: read its plan with --dry-run, then agree with --yes");
     }
 
-    private static void require(boolean valid, String message) throws CommandFailed {
-        if (!valid) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, message);
-        }
-    }
-
     private DrillReport report(Call call) throws IOException, CommandFailed {
         String module = context.installed(call).name();
         if (call.has(DrillOperations.ISOLATED)) {
-            return isolated.report(call, language(call));
+            return isolated.report(call, call.language());
         }
         DrillRecord stored = store.find(module);
         if (stored == null) {
@@ -209,11 +204,7 @@ public final class DrillFeature implements Feature {
                             "the module %s has had no drill on this node".formatted(module))
                     .advise("run one with %s", "safekit drill -m " + module);
         }
-        return DrillReport.of(stored, language(call));
-    }
-
-    private static Language language(Call call) {
-        return Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE));
+        return DrillReport.of(stored, call.language());
     }
 
     /**

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.catalog.DrillOperations;
 import safekit.core.ha.drill.Drill;
 import safekit.core.ha.drill.IsolatedDrillFailure;
@@ -89,7 +88,7 @@ final class IsolatedDrillRun {
             return context.client()
                     .ask(
                             setup.primary(),
-                            DrillOperations.SAMPLE.arguments().with(Common.MODULE, module()),
+                            DrillOperations.SAMPLE.forModule(module()),
                             NodeClient::request,
                             NodeClient.after(CATCH_UP_TIMEOUT))
                     .sample();

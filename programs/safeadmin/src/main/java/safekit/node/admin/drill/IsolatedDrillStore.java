@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.catalog.DrillOperations;
 import safekit.api.monitoring.StandbyStart;
 import safekit.core.ha.drill.Drill;
@@ -112,8 +111,7 @@ public final class IsolatedDrillStore {
         }
         var request =
                 DrillOperations.RECORD
-                        .arguments()
-                        .with(Common.MODULE, setup.module())
+                        .forModule(setup.module())
                         .with(DrillOperations.VALUE, Json.write(stored));
         try {
             context.client().askText(setup.primary(), NodeClient.request(request), TIMEOUT);

@@ -131,8 +131,7 @@ final class IsolatedDrills {
                             IsolatedDrillConfig.of(config).probe());
             var request =
                     DrillOperations.SANDBOX
-                            .arguments()
-                            .with(Common.MODULE, call.module())
+                            .forModule(call.module())
                             .with(DrillOperations.VALUE, Json.write(setup))
                             .with(DrillOperations.PROBE, probe.isBlank() ? null : probe)
                             .with(Common.DRY_RUN, call.has(Common.DRY_RUN));

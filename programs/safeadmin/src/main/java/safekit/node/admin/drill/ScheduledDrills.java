@@ -184,8 +184,7 @@ final class ScheduledDrills implements ProblemBoard.Source {
     private String runJob(String module) {
         var drill =
                 DrillOperations.DRILL
-                        .arguments()
-                        .with(Common.MODULE, module)
+                        .forModule(module)
                         .with(DrillOperations.ISOLATED, true)
                         .with(Common.USER, "safekit:schedule");
         try (NodeSession session = context.client().local(NodeClient.ROOT)) {

@@ -8,7 +8,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
@@ -137,8 +136,7 @@ public final class BypassMonitor implements ProblemBoard.Source {
     private void log(String self, Problem problem) {
         Arguments<?> arguments =
                 MonitoringOperations.PRINTE
-                        .arguments()
-                        .with(Common.MODULE, problem.module())
+                        .forModule(problem.module())
                         .with(
                                 MonitoringOperations.MESSAGE,
                                 problem.what() + ". " + problem.cause());

@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Problem;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.catalog.SuggestedCommands;
@@ -73,8 +72,7 @@ public record HealthChecker(DaemonContext context) {
         ModuleConfig config = context.modules().requiredConfig(module);
         Arguments<HealthFacts> first =
                 MonitoringOperations.HEALTHCHECK_FACTS
-                        .arguments()
-                        .with(Common.MODULE, module)
+                        .forModule(module)
                         .with(MonitoringOperations.FULL_CHECK, full);
         List<String> names =
                 nodesOf(context.cluster().required(), context.home().module(module), config);

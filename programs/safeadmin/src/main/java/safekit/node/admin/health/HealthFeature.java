@@ -10,7 +10,6 @@ import safekit.api.monitoring.HealthFacts;
 import safekit.api.monitoring.HealthReport;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.diagnostics.health.Fact;
-import safekit.core.diagnostics.problem.Language;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.module.Modules;
@@ -71,7 +70,7 @@ public final class HealthFeature implements Feature {
                 call.has(Common.MODULE)
                         ? List.of(modules.requiredActive(call.module()).name())
                         : modules.configured(),
-                Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE)));
+                call.language());
     }
 
     private HealthFacts collectFacts(Call call) throws IOException, CommandFailed {

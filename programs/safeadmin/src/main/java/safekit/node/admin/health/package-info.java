@@ -3,11 +3,10 @@
  * safekit.core.diagnostics.health}.
  *
  * <ul>
- *   <li>{@link safekit.node.admin.health.LocalFacts} collects the facts of this node.
- *   <li>{@link safekit.node.admin.health.HealthChecker} asks all nodes of a module for their facts.
- *   <li>{@link safekit.node.admin.health.HealthMonitor} repeats the check for {@code safekit
- *       status}.
- *   <li>{@link safekit.node.admin.health.BypassMonitor} looks for writes that bypass replication.
+ *   <li>{@link LocalFacts} collects the facts of this node.
+ *   <li>{@link HealthChecker} asks all nodes of a module for their facts.
+ *   <li>{@link HealthMonitor} repeats the check for {@code safekit status}.
+ *   <li>{@link BypassMonitor} looks for writes that bypass replication.
  * </ul>
  *
  * <p>{@code Bypasses} in {@code safekit.linux.mount} detects those writes. The script {@code

@@ -3,7 +3,6 @@ package safekit.node.admin.init;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem.Code;
 import safekit.api.catalog.BucketOptions;
 import safekit.api.init.Question;
 import safekit.core.base.BucketUrl;
@@ -55,15 +54,13 @@ record ArbiterQuestion(InitAnswers answers) {
         }
         if (BucketUrl.isMeant(node) && answers.mirror()) {
             if (answers.text(BucketOptions.SECRET_KEY.key()).isBlank()) {
-                throw new CommandFailed(
-                        Code.INVALID_ARGUMENT,
+                throw CommandFailed.invalid(
                         "a bucket needs credentials: give it with --arbiter on a terminal, or also export AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
             }
             return;
         }
         if (!answers.mirror() || answers.needsCluster()) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "only a mirror in a cluster of at least three nodes can have an arbiter: omit --arbiter");
         }
         Cluster cluster = answers.clusters().required();

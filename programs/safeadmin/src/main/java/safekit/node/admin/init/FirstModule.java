@@ -9,8 +9,6 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
-import safekit.api.Problem.Code;
 import safekit.api.catalog.InitOperations;
 import safekit.api.catalog.ModuleOperations;
 import safekit.api.catalog.MonitoringOperations;
@@ -37,7 +35,7 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.arbiter.ArbiterChange;
-import safekit.node.admin.cluster.Topology;
+import safekit.node.admin.cluster.ClusterFeature;
 import safekit.node.admin.config.archive.Installation;
 import safekit.node.admin.config.archive.Template;
 import safekit.node.admin.config.delivery.ModuleDelivery;
@@ -54,7 +52,7 @@ import safekit.node.errd.Systemctl;
  * Creates a module from a template and applies it on all its nodes, after creating a cluster if
  * there is none. No module is replaced.
  */
-public record FirstModule(DaemonContext context, Topology topology, ArbiterChange arbiters) {
+public record FirstModule(DaemonContext context, ClusterFeature topology, ArbiterChange arbiters) {
     static final List<String> USUAL_AT_FIRST =
             Stream.of(
                             ProblemCode.NO_PRIMARY,
@@ -101,12 +99,10 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
                 Objects.requireNonNullElse(call.find(InitOperations.SETTINGS), List.of());
         for (String each : settings) {
             if (!each.contains("=")) {
-                throw new CommandFailed(
-                        Code.INVALID_ARGUMENT, "--set needs NAME=VALUE, not '%s'".formatted(each));
+                throw CommandFailed.invalid("--set needs NAME=VALUE, not '%s'".formatted(each));
             }
             if (each.strip().startsWith(TemplateParameter.PASSWORD + "=")) {
-                throw new CommandFailed(
-                        Code.INVALID_ARGUMENT,
+                throw CommandFailed.invalid(
                         "the values of --set are logged: choose another password, and give it with --password");
             }
         }
@@ -119,8 +115,7 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
         }
         String name = call.get(InitOperations.TEMPLATE);
         if (name.startsWith("/")) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "'%s' is not the name of a template".formatted(name));
+            throw CommandFailed.invalid("'%s' is not the name of a template".formatted(name));
         }
         return name;
     }
@@ -142,7 +137,7 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
                 answers.check(key);
             }
         } catch (InitAnswers.Wrong wrong) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, wrong.why());
+            throw CommandFailed.invalid(wrong.why());
         }
         String module = answers.text("module");
         requireLocalSource(answers, cluster, call);
@@ -167,8 +162,7 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
                         .anyMatch(ServiceAdvice::needsOwnModule)
                 && !answers.given().containsKey("directory")
                 && !call.has(InitOperations.FILE)) {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                             "one of the services has its own template, which knows what a failover needs")
                     .advise(
                             "run %s, or add --directory to use the generic template anyway",
@@ -187,8 +181,7 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
                 && call.has(InitOperations.PASSWORD)) {
             String source = answers.source(answers.nodes(cluster));
             if (!source.equals(cluster.ownNode())) {
-                throw new CommandFailed(
-                        Code.INVALID_ARGUMENT,
+                throw CommandFailed.invalid(
                         "the application's user is created where init runs: run it on the source node, "
                                 + source);
             }
@@ -203,11 +196,10 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
             if (missing.key().equals("directory") && !answers.preparation().templates().isEmpty()) {
                 option += ", and with it --prepare yes";
             }
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "init needs " + option)
-                    .because(missing.text());
+            throw CommandFailed.invalid("init needs " + option).because(missing.text());
         }
         if (!call.has(InitOperations.YES)) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "init needs --yes")
+            throw CommandFailed.invalid("init needs --yes")
                     .because("nobody has confirmed the answers");
         }
     }
@@ -217,7 +209,7 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
             throws IOException, CommandFailed {
         String module = answers.text("module");
         List<String> nodes = answers.nodes(cluster);
-        var install = ModuleOperations.INSTALL.arguments().with(Common.MODULE, module);
+        var install = ModuleOperations.INSTALL.forModule(module);
         String _ = own.call(call.request(install.with(ModuleOperations.ARCHIVE, template(call))));
         try {
             String xml = withHelpers(filled(answers, cluster, nodes), answers, call);
@@ -243,7 +235,7 @@ public record FirstModule(DaemonContext context, Topology topology, ArbiterChang
             new ChangeRecord(context.home().module(module))
                     .rollBack(answers.template().values().environment(), call);
             call.warn("The module %s is removed again, because:".formatted(module));
-            var uninstall = ModuleOperations.UNINSTALL.arguments().with(Common.MODULE, module);
+            var uninstall = ModuleOperations.UNINSTALL.forModule(module);
             try {
                 String _ = own.call(call.request(uninstall.with(ModuleOperations.DISCARD, true)));
             } catch (CommandFailed notRemoved) {

@@ -260,13 +260,11 @@ public record InitAnswers(
 
     Rfs.Commit commit() throws CommandFailed {
         if (FilledTemplate.commit(xml()) == null) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "this template replicates no directory: omit --commit");
+            throw CommandFailed.invalid("this template replicates no directory: omit --commit");
         }
         Rfs.Commit commit = TypedAnswers.commit(text(COMMIT));
         if (commit == null) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "the commit mode is write or sync, not '%s'".formatted(text(COMMIT)));
         }
         return commit;
@@ -289,8 +287,7 @@ public record InitAnswers(
     private static IpAddress resolve(String answer) throws CommandFailed {
         HostAddress typed = TypedAnswers.address(answer);
         if (typed == null) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "'%s' is neither an IP address nor a host name".formatted(answer));
         }
         IpAddress address = OwnNode.resolve(typed);
@@ -319,13 +316,11 @@ public record InitAnswers(
 
     long imageBytes() throws CommandFailed {
         if (FilledTemplate.commit(xml()) == null) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "this template replicates no directory: omit --image");
+            throw CommandFailed.invalid("this template replicates no directory: omit --image");
         }
         long bytes = Image.bytes(text(IMAGE));
         if (bytes == 0) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "--image needs %s, not '%s'".formatted(Image.SIZES, text(IMAGE)));
         }
         return bytes;
@@ -342,8 +337,7 @@ public record InitAnswers(
                 return node;
             }
         }
-        throw new CommandFailed(
-                Code.INVALID_ARGUMENT,
+        throw CommandFailed.invalid(
                 "the source is %s, not '%s'".formatted(String.join(" or ", nodes), typed));
     }
 
@@ -392,14 +386,11 @@ public record InitAnswers(
 
     private void checkPrepare() throws CommandFailed {
         if (!prepares() && !TypedAnswers.isNo(text(PREPARE))) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "--prepare takes yes or no, not '%s'".formatted(text(PREPARE)));
         }
         if (prepares() && preparation().services().isEmpty()) {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT,
-                            "--prepare needs mirror.safe and running services")
+            throw CommandFailed.invalid("--prepare needs mirror.safe and running services")
                     .because(
                             String.join(
                                     " ",
@@ -414,8 +405,7 @@ public record InitAnswers(
                 || host.isAnyLocalAddress()
                 || OwnNode.localAddresses().stream()
                         .anyMatch(own -> own.address().equals(address))) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "%s is this server: give the address of the other one".formatted(address));
         }
         InvitedNode.probe(host, address.toString());
@@ -436,8 +426,7 @@ public record InitAnswers(
         if (nodes(cluster).size() != 2) {
             var others = new ArrayList<>(cluster.config().nodes());
             others.remove(cluster.ownNode());
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "a mirror has one other node: " + String.join(" or ", others));
         }
     }
@@ -455,16 +444,13 @@ public record InitAnswers(
     private void checkDirectories() throws IOException, CommandFailed, Wrong {
         List<String> directories = directories();
         if (directories.isEmpty()) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
-                    "give at least one directory, such as /var/lib/postgresql");
+            throw CommandFailed.invalid("give at least one directory, such as /var/lib/postgresql");
         }
         for (String directory : directories) {
             checkOnAllNodes(InitOperations.DIRECTORY, directory);
             for (String other : directories) {
                 if (other.startsWith(directory + "/")) {
-                    throw new CommandFailed(
-                            Code.INVALID_ARGUMENT,
+                    throw CommandFailed.invalid(
                             "%s is inside %s: leave it out".formatted(other, directory));
                 }
             }

@@ -3,7 +3,6 @@ package safekit.node.admin.init;
 import java.io.IOException;
 import java.util.List;
 import safekit.api.CommandFailed;
-import safekit.api.Problem.Code;
 import safekit.api.catalog.InitOperations;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.Question;
@@ -78,6 +77,6 @@ public record InitDialog(InitAnswers answers, Call call) {
                 return InitOutcome.asking(question, List.of());
             }
         }
-        throw new CommandFailed(Code.INVALID_ARGUMENT, wrong.why());
+        throw CommandFailed.invalid(wrong.why());
     }
 }

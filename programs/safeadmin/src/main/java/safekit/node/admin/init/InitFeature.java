@@ -11,7 +11,6 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.catalog.ChangeOperations;
 import safekit.api.catalog.InitOperations;
-import safekit.api.catalog.MonitoringOperations;
 import safekit.api.control.ChangePlan;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.InitQuestions;
@@ -20,7 +19,7 @@ import safekit.api.init.NodeData;
 import safekit.api.init.Question;
 import safekit.core.diagnostics.problem.Language;
 import safekit.node.admin.arbiter.ArbiterChange;
-import safekit.node.admin.cluster.Topology;
+import safekit.node.admin.cluster.ClusterFeature;
 import safekit.node.admin.config.change.Change;
 import safekit.node.admin.config.change.ChangeHandlers;
 import safekit.node.admin.platform.DaemonContext;
@@ -38,7 +37,7 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
 
     public InitFeature(
             DaemonContext context,
-            Topology topology,
+            ClusterFeature topology,
             ArbiterChange arbiters,
             ChangeHandlers changes) {
         this(context, new FirstModule(context, topology, arbiters), changes);
@@ -86,7 +85,7 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
     }
 
     private InitQuestions questions(Call call) throws IOException, CommandFailed {
-        Language language = Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE));
+        Language language = call.language();
         InitAnswers answers = creation.answers(call, true, language);
         new UnusedOptions(answers).warn(call);
         var questions = new ArrayList<Question>();

@@ -45,8 +45,7 @@ public record LocalChecks(Modules modules) {
         String text = vip.address();
         IpAddress address = IpAddress.parse(text);
         if (address == null) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "'%s' is not an IP address".formatted(text));
+            throw CommandFailed.invalid("'%s' is not an IP address".formatted(text));
         }
         List<LocalAddress> own = OwnNode.localAddresses();
         LocalAddress near = neighbour(address, vip.interfaceName(), own);
@@ -68,8 +67,7 @@ public record LocalChecks(Modules modules) {
         boolean pointToPoint = prefix >= address.bits() - 1;
         boolean network = address.equals(address.network(prefix));
         if (!pointToPoint && (network || address.isBroadcast(prefix))) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "%s is the %s address of %s/%d: choose an unused host address"
                             .formatted(
                                     address,
@@ -107,8 +105,7 @@ public record LocalChecks(Modules modules) {
             }
         }
         if (interfaceName == null) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     ("%1$s is in no network of this node, which has %2$s. If your provider or"
                                     + " router delivers it to the nodes, add its interface: %1$s%%INTERFACE")
                             .formatted(address, networks(own)));
@@ -142,8 +139,7 @@ public record LocalChecks(Modules modules) {
     public void checkDirectory(String text, boolean makes) throws IOException, CommandFailed {
         Path directory = Path.of(text);
         if (!directory.isAbsolute()) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "'%s' is not a path that begins with /".formatted(text));
+            throw CommandFailed.invalid("'%s' is not a path that begins with /".formatted(text));
         }
         if (!Files.isDirectory(directory) && !(makes && Files.notExists(directory))) {
             throw new CommandFailed(

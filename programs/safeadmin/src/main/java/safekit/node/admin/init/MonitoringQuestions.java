@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import safekit.api.CommandFailed;
-import safekit.api.Problem.Code;
 import safekit.api.init.Question;
 import safekit.core.config.init.Proposal;
 import safekit.core.config.init.TcpPort;
@@ -85,21 +84,18 @@ record MonitoringQuestions(InitAnswers answers) {
             return List.of();
         }
         if (!answers.template().isGeneric()) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "--ports is only for mirror.safe: omit it");
+            throw CommandFailed.invalid("--ports is only for mirror.safe: omit it");
         }
         var ports = new ArrayList<TcpPort>();
         for (String word : TypedAnswers.services(typed)) {
             TcpPort port = TcpPort.parse(word);
             if (port == null) {
-                throw new CommandFailed(
-                        Code.INVALID_ARGUMENT,
+                throw CommandFailed.invalid(
                         "'%s' is not a TCP port: give ports such as 8080 or 127.0.0.1:8080, or none"
                                 .formatted(word));
             }
             if (ports.stream().anyMatch(each -> each.port() == port.port())) {
-                throw new CommandFailed(
-                        Code.INVALID_ARGUMENT, "give the port " + port.port() + " only once");
+                throw CommandFailed.invalid("give the port " + port.port() + " only once");
             }
             ports.add(port);
         }
@@ -115,7 +111,7 @@ record MonitoringQuestions(InitAnswers answers) {
                 UrlCheck.checker(
                         answers.text(URL), answers.mirror(), answers.text("ip").contains(":"));
         if (checker == null) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "--url needs " + HttpUrl.EXPECTED);
+            throw CommandFailed.invalid("--url needs " + HttpUrl.EXPECTED);
         }
         return FilledTemplate.has(answers.xml(), "VIRTUAL_IP")
                 ? checker
@@ -128,13 +124,11 @@ record MonitoringQuestions(InitAnswers answers) {
             return false;
         }
         if (!TypedAnswers.isYes(typed)) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "answer yes or no for the daily drill, not '%s'".formatted(typed));
         }
         if (!canAddDrill()) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "this template cannot be tested in isolation, or has its own <drill>: omit --drill");
         }
         return true;

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.catalog.InitOperations;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.Question;
@@ -40,8 +39,7 @@ final class SourceQuestion {
     }
 
     private DataSummary summary(NodeSession.Opener sessions, String node) {
-        var count =
-                InitOperations.COUNT_DATA.arguments().with(Common.MODULE, answers.text("module"));
+        var count = InitOperations.COUNT_DATA.forModule(answers.text("module"));
         try {
             String line = sessions.call(node, answers.request(count)).strip();
             DataSummary summary = DataSummary.parse(line);

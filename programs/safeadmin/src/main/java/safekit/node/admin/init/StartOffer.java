@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.DrillOperations;
@@ -79,7 +78,7 @@ public final class StartOffer {
         if (!shownInDialog || answers.text(KEY).equals("on")) {
             requireSafeStart(handlers, source);
         }
-        var start = ControlOperations.MODULE_START.arguments().with(Common.MODULE, module);
+        var start = ControlOperations.MODULE_START.forModule(module);
         if (source != null && replicates()) {
             start = start.with(ControlOperations.SOURCE, source.source());
         }
@@ -107,8 +106,7 @@ public final class StartOffer {
                     context.handlers()
                             .invoke(
                                     DrillOperations.DRILL
-                                            .arguments()
-                                            .with(Common.MODULE, module)
+                                            .forModule(module)
                                             .with(DrillOperations.ISOLATED, true),
                                     call);
             DrillReport.Failure failure = report.failure();

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem.Code;
 import safekit.api.init.Question;
 import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TemplateValues;
@@ -155,7 +154,7 @@ public record TemplateQuestions(
     void check(String name) throws CommandFailed {
         String reason = values.reject(name);
         if (reason != null) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, reason);
+            throw CommandFailed.invalid(reason);
         }
     }
 

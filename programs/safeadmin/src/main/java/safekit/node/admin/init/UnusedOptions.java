@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.api.CommandFailed;
-import safekit.api.Problem.Code;
 import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.module.FilledTemplate;
@@ -26,7 +25,7 @@ public record UnusedOptions(InitAnswers answers) {
                         .filter(name -> own.stream().noneMatch(each -> each.startsWith(name)))
                         .toList();
         if (!further.isEmpty() && !FilledTemplate.has(answers.xml(), TemplateParameter.SERVICES)) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "this template runs no further services")
+            throw CommandFailed.invalid("this template runs no further services")
                     .advise(
                             "to protect several services in one module, omit the template: %s",
                             "safekit init --services "

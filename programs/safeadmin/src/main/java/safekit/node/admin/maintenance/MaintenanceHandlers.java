@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
@@ -52,8 +51,7 @@ record MaintenanceHandlers(DaemonContext context, MaintenanceKeeper keeper, Comm
 
     /** The launcher runs a well-formed {@code maintenance run} itself, without safeadmin. */
     private static void refuseRun() throws CommandFailed {
-        throw new CommandFailed(
-                        Code.INVALID_ARGUMENT,
+        throw CommandFailed.invalid(
                         "maintenance run works on this node only, and needs -- before the command")
                 .advise("%s", "safekit maintenance run -m AM -- COMMAND");
     }
@@ -152,7 +150,7 @@ record MaintenanceHandlers(DaemonContext context, MaintenanceKeeper keeper, Comm
         var failures = new ArrayList<CommandFailed>();
         for (String name : context.modules().configured()) {
             ModuleHome module = context.modules().required(name);
-            var restart = ControlOperations.RESTART.arguments().with(Common.MODULE, name);
+            var restart = ControlOperations.RESTART.forModule(name);
             try {
                 if (runs.isOwnedBy(module, owner)) {
                     runs.end(module, succeeded, () -> handlers.invoke(restart, call), call);

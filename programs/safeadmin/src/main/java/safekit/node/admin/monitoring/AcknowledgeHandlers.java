@@ -123,8 +123,7 @@ record AcknowledgeHandlers(Home home, ProblemBoard board, StatusHandlers status)
         String typed = call.get(MonitoringOperations.PROBLEM_CODE);
         var code = ProblemCode.find(typed.strip().toUpperCase(Locale.ROOT).replace('-', '_'));
         if (code.isEmpty()) {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT, "'%s' is not a problem code".formatted(typed))
+            throw CommandFailed.invalid("'%s' is not a problem code".formatted(typed))
                     .advise("%s shows the code below each problem", "safekit status");
         }
         return code.get();

@@ -1,5 +1,7 @@
 package safekit.node.admin.monitoring;
 
+import static safekit.api.CommandFailed.invalid;
+
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
@@ -113,9 +115,5 @@ final class AssignmentRules {
                     "the %s of a resource can have at most %d characters, found %d"
                             .formatted(part, max, text.length()));
         }
-    }
-
-    private static CommandFailed invalid(String message) {
-        return new CommandFailed(Code.INVALID_ARGUMENT, message);
     }
 }

@@ -79,8 +79,7 @@ record HistoryHandlers(Modules modules) {
 
     private static Set<Level> levels(String letters) throws CommandFailed {
         if (!letters.matches("(?i)[CEUSIWD]+")) {
-            throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "level takes letters out of CEUSIWD, not '%s'".formatted(letters));
         }
         Set<Level> levels = EnumSet.allOf(Level.class);
@@ -114,8 +113,7 @@ record HistoryHandlers(Modules modules) {
     static int limit(Call call) throws CommandFailed {
         int limit = call.get(EventOperations.LIMIT);
         if (limit < 1 || limit > EventOperations.MAX_LIMIT) {
-            throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "limit takes a number from 1 to %d, not %d"
                             .formatted(EventOperations.MAX_LIMIT, limit));
         }

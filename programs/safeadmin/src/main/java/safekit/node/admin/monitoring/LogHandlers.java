@@ -129,9 +129,7 @@ public record LogHandlers(DaemonContext context, Records records) {
         Long id = call.find(MonitoringOperations.LOG_ID);
         if (id != null) {
             if (at != null) {
-                throw new CommandFailed(
-                        Code.INVALID_ARGUMENT,
-                        "why takes a time or the id of a log line, not both");
+                throw CommandFailed.invalid("why takes a time or the id of a log line, not both");
             }
             return explain(name, transitionAt(module, id));
         }

@@ -14,7 +14,6 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem.Code;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.catalog.ProcessOperations;
 import safekit.api.monitoring.NodeUsage;
@@ -68,7 +67,7 @@ record ProcessHandlers(Home home) {
     private static ProcessList killTree(Call call) throws IOException, CommandFailed {
         if (call.get(ProcessOperations.ROOT_NAME).equals(ALL)
                 && call.text(ProcessOperations.EXPRESSION).isEmpty()) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "refusing to kill all processes")
+            throw CommandFailed.invalid("refusing to kill all processes")
                     .advise("give an expression");
         }
         ProcessTable table = ProcessTable.read();
@@ -113,8 +112,7 @@ record ProcessHandlers(Home home) {
         try (var filter = ProcessFilter.of(name, expression)) {
             return new ArrayList<>(filter.in(table));
         } catch (BadExpression bad) {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                             "'%s' is not a POSIX extended regular expression".formatted(expression))
                     .because(bad.text());
         }

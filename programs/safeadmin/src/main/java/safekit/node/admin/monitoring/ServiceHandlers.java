@@ -113,8 +113,7 @@ record ServiceHandlers(DaemonContext context) {
         String name =
                 context.modules().requiredService(module, call.get(ServiceOperations.SERVICE));
         if (name.endsWith(".socket")) {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                             "systemd cannot restart %s while its service runs".formatted(name))
                     .advise(
                             "restart that service, or everything with %s",

@@ -65,7 +65,7 @@ record StateHandlers(DaemonContext context, Records records, SharedStates shared
     private StateReport stateWord(Call call) throws CommandFailed {
         try {
             if (!call.has(Common.MODULE)) {
-                throw new CommandFailed(Code.INVALID_ARGUMENT, "state -lq needs the option -m AM");
+                throw CommandFailed.invalid("state -lq needs the option -m AM");
             }
             return stateOf(call, StateReport.View.WORD);
         } catch (CommandFailed failed) {

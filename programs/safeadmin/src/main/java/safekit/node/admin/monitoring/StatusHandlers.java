@@ -92,7 +92,7 @@ public final class StatusHandlers {
 
     private ClusterStatus describe(Call call) throws IOException, CommandFailed {
         Verdict verdict = status(call);
-        Language language = Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE));
+        Language language = call.language();
         long now = Dates.now().getEpochSecond();
         var shown = new ArrayList<ModuleHome>();
         var addresses = new TreeMap<String, List<String>>();
@@ -157,7 +157,7 @@ public final class StatusHandlers {
             return null;
         }
         String node = serving.contains(verdict.self()) ? verdict.self() : serving.getFirst();
-        var request = query.arguments().with(Common.MODULE, call.module());
+        var request = query.forModule(call.module());
         try {
             return Deadline.after(DETAILS_TIMEOUT)
                     .await(

@@ -104,8 +104,7 @@ record TimelineHandlers(DaemonContext context) {
         Request request =
                 call.request(
                         EventOperations.NODE_TIMELINE
-                                .arguments()
-                                .with(Common.MODULE, call.module())
+                                .forModule(call.module())
                                 .with(EventOperations.LIMIT, limit)
                                 .with(Common.OUTPUT, "json"));
         return Threads.call(

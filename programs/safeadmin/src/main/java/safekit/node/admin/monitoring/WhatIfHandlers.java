@@ -116,8 +116,7 @@ record WhatIfHandlers(DaemonContext context, Records records) {
             ResourcePattern pattern =
                     sign < 0 ? null : ResourcePattern.read(each.substring(0, sign));
             if (pattern == null || pattern.isWildcard() || pattern.remote()) {
-                throw new CommandFailed(
-                        Code.INVALID_ARGUMENT,
+                throw CommandFailed.invalid(
                         "'%s' is not an assignment, expected class.id=value, such as tcp.web=down"
                                 .formatted(each));
             }
@@ -135,8 +134,7 @@ record WhatIfHandlers(DaemonContext context, Records records) {
         }
         DurationUnit.Amount amount = DurationUnit.SECOND.parse(text);
         if (amount == null) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "'%s' is not a duration, expected one such as 20s".formatted(text));
         }
         return amount.duration();

@@ -78,7 +78,7 @@ record TargetHandlers(
         try {
             return new TargetArguments(call, old, secrets).target(TargetRules.name(name), type);
         } catch (InvalidTarget e) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+            throw CommandFailed.invalid(String.valueOf(e.getMessage()));
         }
     }
 

@@ -74,8 +74,7 @@ final class ReleaseRun {
         boolean executes = !call.has(Common.DRY_RUN);
         if (executes) {
             if (!call.has(ReleaseOperations.YES)) {
-                throw new CommandFailed(
-                        Code.INVALID_ARGUMENT,
+                throw CommandFailed.invalid(
                         "module release needs --yes, or --dry-run for its plan");
             }
             stop(rules, choice, order);

@@ -1,6 +1,6 @@
 /**
  * Serves the script snmpsafekit, which the system's snmpd runs (docs/manual/snmp.md). {@link
- * safekit.node.admin.snmp.SnmpFeature} writes the table that the script reads, and {@link
- * safekit.node.admin.snmp.SnmpCommands} runs the commands of SET requests.
+ * SnmpFeature} writes the table that the script reads, and {@link SnmpCommands} runs the commands
+ * of SET requests.
  */
 package safekit.node.admin.snmp;

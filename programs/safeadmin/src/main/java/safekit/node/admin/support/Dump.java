@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.TreeMap;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.catalog.ClusterOperations;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.catalog.SupportOperations;
@@ -87,9 +86,7 @@ final class Dump {
     /** These reports quote log messages. */
     private void startStatus() {
         askSafeadmin("status.txt", MonitoringOperations.STATUS.arguments());
-        askSafeadmin(
-                "healthcheck.txt",
-                MonitoringOperations.HEALTHCHECK.arguments().with(Common.MODULE, module.name()));
+        askSafeadmin("healthcheck.txt", MonitoringOperations.HEALTHCHECK.forModule(module.name()));
     }
 
     private void startReportsWithoutSecrets() {

@@ -11,7 +11,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.SupportOperations;
 import safekit.node.admin.platform.module.Modules;
@@ -133,8 +132,7 @@ final class Snapshot {
         }
         Arguments<?> request =
                 SupportOperations.NODE_SNAPSHOT
-                        .arguments()
-                        .with(Common.MODULE, module)
+                        .forModule(module)
                         .with(SupportOperations.KEEP_DUMP, keepDump);
         try (MessageChannel channel = nodes.connect(node)) {
             Nodes.Reply reply = Nodes.ask(channel, request.words());

@@ -145,8 +145,7 @@ public record Installation(Modules modules) {
     private void refuseTaken(String name, int id, Map<String, Integer> taken)
             throws IOException, CommandFailed {
         if (id < 1 || id > LARGEST_ID) {
-            throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "the module id %d is not between 1 and %d".formatted(id, LARGEST_ID));
         }
         for (Map<String, Integer> ids : List.of(modules.installed(), taken)) {

@@ -1,5 +1,7 @@
 package safekit.node.admin.config.change;
 
+import static safekit.api.CommandFailed.invalid;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -388,9 +390,5 @@ public final class ChangeHandlers {
             call.warnIgnored("because nothing is restarted", ChangeOperations.TIMEOUT);
         }
         return plan;
-    }
-
-    private static CommandFailed invalid(String message) {
-        return new CommandFailed(Code.INVALID_ARGUMENT, message);
     }
 }

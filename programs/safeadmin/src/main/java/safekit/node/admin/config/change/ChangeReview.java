@@ -188,8 +188,7 @@ public record ChangeReview(DaemonContext context, Call call) {
                 context.handlers()
                         .invoke(
                                 DraftOperations.MODULE_IMPACT
-                                        .arguments()
-                                        .with(Common.MODULE, call.module())
+                                        .forModule(call.module())
                                         .with(Common.NODES, String.join(",", nodes()))
                                         .with(
                                                 DraftOperations.CONTENT,

@@ -83,17 +83,15 @@ record TemplateUpdate(TemplateFiles before, TemplateFiles after, List<String> li
         for (String path :
                 Stream.concat(choices.keep().stream(), choices.replace().stream()).toList()) {
             if (!paths.contains(path)) {
-                throw new CommandFailed(Code.INVALID_ARGUMENT, "the update has no file " + path)
+                throw CommandFailed.invalid("the update has no file " + path)
                         .because("it has " + String.join(", ", paths));
             }
             if (choices.keep().contains(path) && choices.replace().contains(path)) {
-                throw new CommandFailed(
-                        Code.INVALID_ARGUMENT, path + " cannot be both kept and replaced");
+                throw CommandFailed.invalid(path + " cannot be both kept and replaced");
             }
         }
         if (choices.replace().contains(TemplateFiles.USERCONFIG)) {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                             "userconfig.xml cannot be replaced, because the module would lose its further directories and its split-brain protection")
                     .advise("use --keep, and copy the update's lines by hand");
         }

@@ -152,8 +152,7 @@ final class DeliverySteps {
 
     private Arguments<?> arguments(Operation<?> operation) {
         return operation
-                .arguments()
-                .with(Common.MODULE, context.module())
+                .forModule(context.module())
                 .with(DeliveryOperations.DELIVERY, context.id())
                 .with(Common.COMMAND_LINE, context.commandLine());
     }

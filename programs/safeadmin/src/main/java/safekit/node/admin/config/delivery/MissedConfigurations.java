@@ -234,8 +234,7 @@ public final class MissedConfigurations {
             throws IOException, CommandFailed {
         Arguments<?> step =
                 DeliveryOperations.SETTLE
-                        .arguments()
-                        .with(Common.MODULE, module)
+                        .forModule(module)
                         .with(DeliveryOperations.STAGE, stage)
                         .with(DeliveryOperations.KEEP, keep ? "on" : "off")
                         .with(

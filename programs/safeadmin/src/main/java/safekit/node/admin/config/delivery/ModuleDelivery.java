@@ -133,8 +133,7 @@ public record ModuleDelivery(DaemonContext context) {
                 Delivery.Content.of(modules, modules.required(module), call.environment());
         try (var run = new Run(nodes, module, content, sessions, call, preparation)) {
             if (content.mirror() && nodes.size() > 2) {
-                throw new CommandFailed(
-                                Code.INVALID_ARGUMENT, module + " is a mirror, which has two nodes")
+                throw CommandFailed.invalid(module + " is a mirror, which has two nodes")
                         .advise(
                                 "name them, as in %s",
                                 "safekit -H %s,%s -E %s"

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.DeliveryOperations;
@@ -84,7 +83,7 @@ record VersionSource(NodeSession.Opener sessions, String node, String module) {
     }
 
     private Request request(Operation<?> operation) {
-        return NodeClient.request(operation.arguments().with(Common.MODULE, module));
+        return NodeClient.request(operation.forModule(module));
     }
 
     private CommandFailed refusal(String reply) {

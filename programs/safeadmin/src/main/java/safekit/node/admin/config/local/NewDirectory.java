@@ -47,8 +47,7 @@ public final class NewDirectory {
         }
         boolean exists = Files.isDirectory(directory);
         if (exists && !directory.toRealPath().equals(directory)) {
-            throw new CommandFailed(
-                            Problem.Code.INVALID_ARGUMENT, directory + " is not a real path")
+            throw CommandFailed.invalid(directory + " is not a real path")
                     .advise("give " + directory.toRealPath() + " instead");
         }
         String xml = FilledTemplate.with(SMALLEST_MIRROR, "DIRECTORY", directory.toString());
@@ -82,9 +81,7 @@ public final class NewDirectory {
         for (Finding finding : findings) {
             if (finding.isError()) {
                 String fix = finding.howToCorrect();
-                throw new CommandFailed(
-                        Problem.Code.INVALID_ARGUMENT,
-                        finding.what() + (fix.isEmpty() ? "" : ": " + fix));
+                throw CommandFailed.invalid(finding.what() + (fix.isEmpty() ? "" : ": " + fix));
             }
         }
     }

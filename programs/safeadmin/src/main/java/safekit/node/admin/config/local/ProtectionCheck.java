@@ -73,7 +73,7 @@ public record ProtectionCheck(Home home, Cluster cluster) {
                         ? null
                         : ArbiterRules.unsuitable(arbiter, pair, cluster.config());
         if (found != null) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, found.what())
+            throw CommandFailed.invalid(found.what())
                     .because(found.why())
                     .advise(found.correction());
         }

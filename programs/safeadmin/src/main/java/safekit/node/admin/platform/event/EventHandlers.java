@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem;
 import safekit.api.catalog.EventOperations;
 import safekit.api.event.EncodedEvent;
 import safekit.api.event.Event;
@@ -74,8 +73,7 @@ public record EventHandlers(EventBus bus, Modules modules) {
         for (String name : names) {
             String wanted = name.toUpperCase(Locale.ROOT);
             if (OPTIONAL.stream().noneMatch(type -> type.name().equals(wanted))) {
-                throw new CommandFailed(
-                        Problem.Code.INVALID_ARGUMENT,
+                throw CommandFailed.invalid(
                         "type takes state|resource|log|job, not '%s'".formatted(name));
             }
             types.add(Event.Type.valueOf(wanted));

@@ -9,7 +9,6 @@ import safekit.api.Caller;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Operation;
-import safekit.api.Problem.Code;
 import safekit.api.Role;
 import safekit.api.catalog.ArbiterOperations;
 import safekit.core.config.module.ModuleConfig;
@@ -46,15 +45,11 @@ public record NodeForwarder(NodeClient client) implements Dispatcher.Forwarder {
         String name = call.operation().name();
         boolean stream = call.operation().kind() == Operation.Kind.STREAM;
         if (stream && nodes.size() > 1) {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT,
-                            name + " does not end, so it follows one node only")
+            throw CommandFailed.invalid(name + " does not end, so it follows one node only")
                     .advise("%s", "safekit -H %s %s".formatted(nodes.getFirst(), name));
         }
         if (CHANGE_BOTH_NODES.contains(name) && nodes.size() > 1) {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT,
-                            name + " changes both nodes of the mirror by itself")
+            throw CommandFailed.invalid(name + " changes both nodes of the mirror by itself")
                     .advise("run it on one of them, without -H");
         }
         boolean json = call.get(Common.OUTPUT).equals("json") && !JSON_WITH_BANNERS.contains(name);

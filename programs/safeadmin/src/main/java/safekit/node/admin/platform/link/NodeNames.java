@@ -41,7 +41,7 @@ public final class NodeNames {
         Matcher url = URL.matcher(given);
         String name = (url.matches() ? url.group(1) : given).replaceFirst("^\\[(.*)\\]$", "$1");
         if (name.isEmpty()) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "-H names no node")
+            throw CommandFailed.invalid("-H names no node")
                     .advise("name nodes of this cluster, or \"*\"");
         }
         for (Lan lan : config.lans()) {

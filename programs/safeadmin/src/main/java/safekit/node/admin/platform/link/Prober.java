@@ -6,7 +6,6 @@ import java.net.InetSocketAddress;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem.Code;
 import safekit.api.cluster.NodeProbe;
 import safekit.api.cluster.NodeProbe.Outcome;
 import safekit.core.config.HostAddress;
@@ -42,8 +41,7 @@ public final class Prober {
             throws CommandFailed {
         HostAddress host = HostAddress.parse(address.strip());
         if (host == null) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "'%s' is neither an IP address nor a host name".formatted(address));
         }
         IpAddress resolved = OwnNode.resolve(host);

@@ -6,7 +6,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ArbiterOperations;
 import safekit.api.cluster.ModuleProtection;
@@ -46,7 +45,7 @@ public final class ProtectionSupport {
     public static @Nullable ModuleProtection of(
             Home home, Cluster cluster, String node, String module) throws CommandFailed {
         var output = new StringBuilder();
-        var question = ArbiterOperations.PROTECTION.arguments().with(Common.MODULE, module);
+        var question = ArbiterOperations.PROTECTION.forModule(module);
         return ask(home, cluster, node, question, output) == 0
                 ? ModuleProtection.parse(output.toString())
                 : null;

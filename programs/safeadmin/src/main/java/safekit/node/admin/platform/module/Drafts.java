@@ -37,7 +37,7 @@ public final class Drafts {
                     call.has(DraftOperations.SOURCE) ? call.path(DraftOperations.SOURCE) : edited);
         }
         if (call.has(DraftOperations.SOURCE)) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "give either a file or its content");
+            throw CommandFailed.invalid("give either a file or its content");
         }
         byte[] content = call.get(DraftOperations.CONTENT);
         EditableFiles.requireWithinLimit("the text", content);

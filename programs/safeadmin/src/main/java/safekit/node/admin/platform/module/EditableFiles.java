@@ -93,7 +93,7 @@ public record EditableFiles(ModuleHome module) {
     public void delete(String name, String expected) throws IOException, CommandFailed {
         Path file = resolve(name);
         if (file.equals(module.userconfig())) {
-            throw new CommandFailed(Problem.Code.INVALID_ARGUMENT, name + " cannot be deleted")
+            throw CommandFailed.invalid(name + " cannot be deleted")
                     .because("every module needs it")
                     .advise(
                             "to remove the module, run %s",
@@ -132,8 +132,7 @@ public record EditableFiles(ModuleHome module) {
         List<String> parts = List.of(name.split("/", -1));
         if (parts.stream().anyMatch(List.of("", ".", "..")::contains)
                 || name.chars().anyMatch(Character::isISOControl)) {
-            throw new CommandFailed(
-                            Problem.Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                             "'%s' is not the name of a file in a module".formatted(name))
                     .advise(
                             "give a path below the module's directory, such as conf/userconfig.xml");
@@ -153,7 +152,7 @@ public record EditableFiles(ModuleHome module) {
                             : Files.isDirectory(path, NOFOLLOW_LINKS);
             if (!fits && Files.exists(path, NOFOLLOW_LINKS)) {
                 String kind = isLast ? "not a regular file" : "not a directory";
-                throw new CommandFailed(Problem.Code.INVALID_ARGUMENT, name + " is not editable")
+                throw CommandFailed.invalid(name + " is not editable")
                         .because(
                                 path
                                         + " is "

@@ -163,8 +163,7 @@ public record Modules(Home home) {
     /** This name, if a module can have it. */
     public static String valid(String name) throws CommandFailed {
         if (!isName(name)) {
-            throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "'%s' is not a module name, expected: letters, digits and . - _"
                             .formatted(name));
         }

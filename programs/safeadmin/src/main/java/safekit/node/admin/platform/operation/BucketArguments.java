@@ -1,5 +1,7 @@
 package safekit.node.admin.platform.operation;
 
+import static safekit.api.CommandFailed.invalid;
+
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
@@ -8,7 +10,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import safekit.api.CommandFailed;
 import safekit.api.Parameter;
-import safekit.api.Problem.Code;
 import safekit.api.catalog.BucketOptions;
 import safekit.core.base.BucketUrl;
 import safekit.node.bucket.BucketAccess;
@@ -117,9 +118,5 @@ public final class BucketArguments {
         } catch (URISyntaxException e) {
             throw wrong.because(e.getReason());
         }
-    }
-
-    private static CommandFailed invalid(String message) {
-        return new CommandFailed(Code.INVALID_ARGUMENT, message);
     }
 }

@@ -11,8 +11,10 @@ import safekit.api.Caller;
 import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Parameter;
+import safekit.api.catalog.MonitoringOperations;
 import safekit.api.job.JobSummary;
 import safekit.core.base.Check;
+import safekit.core.diagnostics.problem.Language;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.node.local.Reporter;
 
@@ -221,5 +223,10 @@ public final class Call implements ForwardingReporter {
     @Override
     public @Nullable JobSummary job() {
         return reporter.job();
+    }
+
+    /** The language in which the caller wants problems. */
+    public Language language() {
+        return Language.of(get(MonitoringOperations.PROBLEM_LANGUAGE));
     }
 }

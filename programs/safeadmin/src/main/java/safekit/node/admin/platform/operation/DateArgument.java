@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import safekit.api.CommandFailed;
-import safekit.api.Problem.Code;
 
 /** Parses the date of an option such as {@code secondforce -d} or {@code why --at}. */
 public final class DateArgument {
@@ -70,8 +69,7 @@ public final class DateArgument {
     }
 
     private static CommandFailed invalid(String text, String why) {
-        return new CommandFailed(
-                Code.INVALID_ARGUMENT,
+        return CommandFailed.invalid(
                 ("'%s' is no date%s, expected: YYYY-MM-DD[Z], \"YYYY-MM-DD hh:mm:ss[Z]\" or"
                                 + " YYYY-MM-DDThh:mm:ss[Z]")
                         .formatted(text, why));

@@ -157,7 +157,7 @@ public final class Dispatcher {
 
     private static Arguments<?> parse(List<String> words) throws CommandFailed {
         if (words.isEmpty()) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "the request holds no command");
+            throw CommandFailed.invalid("the request holds no command");
         }
         Operation<?> operation = Catalog.find(words.getFirst());
         if (operation == null) {

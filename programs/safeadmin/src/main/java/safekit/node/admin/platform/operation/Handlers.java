@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import safekit.api.Arguments;
 import safekit.api.Changed;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Done;
 import safekit.api.Operation;
 import safekit.api.Problem.Code;
@@ -115,7 +114,7 @@ public final class Handlers {
     /** The same for an operation whose only argument is the module. */
     public <R extends Result> R invoke(Operation<R> operation, String module, Call parent)
             throws IOException, CommandFailed {
-        return invoke(operation.arguments().with(Common.MODULE, module), parent);
+        return invoke(operation.forModule(module), parent);
     }
 
     Result run(Call call, Consumer<Result> items) throws IOException, CommandFailed {

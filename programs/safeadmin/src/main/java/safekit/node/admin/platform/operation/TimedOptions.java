@@ -5,7 +5,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
 import safekit.core.ha.maintenance.Window;
 
 /** Validates the options {@code --for} and {@code --reason}, and prints their times. */
@@ -23,8 +22,7 @@ public final class TimedOptions {
     public static long seconds(String duration) throws CommandFailed {
         Long seconds = Window.seconds(duration);
         if (seconds == null) {
-            throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "--for takes a duration of at most a year, such as 30m, 2h or 1d, not '%s'"
                             .formatted(duration));
         }
@@ -33,8 +31,7 @@ public final class TimedOptions {
 
     public static String reason(String reason) throws CommandFailed {
         if (reason.codePointCount(0, reason.length()) > Window.REASON_LENGTH) {
-            throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "--reason takes at most %d characters".formatted(Window.REASON_LENGTH));
         }
         return reason;

@@ -211,8 +211,7 @@ public final class MirrorPairs {
         String own = applied.ownNode();
         List<String> nodes = applied.config().nodes();
         if (!nodes.contains(peer) || peer.equals(own)) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "'%s' is not another node of the cluster, which has %s"
                             .formatted(peer, String.join(", ", nodes)));
         }

@@ -142,11 +142,10 @@ public record AccountHandlers(Accounts accounts, SharedEntries entries) {
     private void logOut(Call call) throws IOException, CommandFailed {
         String name = call.find(AccountOperations.SESSION_USER);
         if ((name != null) == call.has(AccountOperations.EVERYONE)) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "user logout needs either a name or --everyone");
+            throw CommandFailed.invalid("user logout needs either a name or --everyone");
         }
         if (name != null && !ExternalText.isUserName(name)) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "this is not a valid name for a user")
+            throw CommandFailed.invalid("this is not a valid name for a user")
                     .advise(
                             "give the name without @web:ADDRESS; to revoke an API key, use %s",
                             "safekit apikey delete NAME");
@@ -222,14 +221,11 @@ public record AccountHandlers(Accounts accounts, SharedEntries entries) {
                             DateArgument.lastMicros(text, ZoneId.systemDefault()),
                             ChronoUnit.MICROS);
         } else {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT,
-                            "'%s' is neither a lifetime nor a date".formatted(text))
+            throw CommandFailed.invalid("'%s' is neither a lifetime nor a date".formatted(text))
                     .advise("give hours or days, such as 12h or 90d, or a date such as 2027-06-30");
         }
         if (!expires.isAfter(now)) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "the expiry %s is not in the future".formatted(text));
+            throw CommandFailed.invalid("the expiry %s is not in the future".formatted(text));
         }
         return expires.truncatedTo(ChronoUnit.SECONDS);
     }
@@ -241,13 +237,12 @@ public record AccountHandlers(Accounts accounts, SharedEntries entries) {
         }
         // An unset variable in a script must not produce a key for all modules.
         if (modules.isEmpty()) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "the list of modules is empty")
+            throw CommandFailed.invalid("the list of modules is empty")
                     .advise(
                             "name a module, or leave the option out for a key that covers all modules");
         }
         if (role == Role.ADMIN) {
-            throw new CommandFailed(
-                            Code.INVALID_ARGUMENT, "an Admin key cannot be limited to modules")
+            throw CommandFailed.invalid("an Admin key cannot be limited to modules")
                     .because("it can change scripts, which run as root")
                     .advise("use the role Control or Monitor");
         }

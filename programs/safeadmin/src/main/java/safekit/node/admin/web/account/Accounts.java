@@ -330,7 +330,7 @@ public final class Accounts {
 
     static void checkName(String kind, String name) throws CommandFailed {
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}")) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "this is not a valid name for " + kind)
+            throw CommandFailed.invalid("this is not a valid name for " + kind)
                     .advise(
                             "use up to 64 letters, digits and the characters . _ @ -, beginning with a letter or a digit");
         }

@@ -93,7 +93,7 @@ record ApiKeys(EntryStore store) {
     String create(String name, Role role, KeyLimits limits) throws IOException, CommandFailed {
         Accounts.checkName("an API key", name);
         if (name.equalsIgnoreCase("push")) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, "an API key cannot be named push")
+            throw CommandFailed.invalid("an API key cannot be named push")
                     .because("the REST API uses that word in its paths");
         }
         String token = "sk_" + Tokens.random();

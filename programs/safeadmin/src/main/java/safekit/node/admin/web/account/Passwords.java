@@ -1,5 +1,7 @@
 package safekit.node.admin.web.account;
 
+import static safekit.api.CommandFailed.invalid;
+
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
 import java.nio.charset.StandardCharsets;
@@ -7,7 +9,6 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import org.apache.commons.codec.digest.Md5Crypt;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
 
 /** Creates and verifies the password hashes of user.conf. */
 final class Passwords {
@@ -56,9 +57,5 @@ final class Passwords {
         return BCrypt.verifyer(BCrypt.Version.VERSION_2Y, LongPasswordStrategies.none())
                 .verify(significant, expected)
                 .verified;
-    }
-
-    private static CommandFailed invalid(String message) {
-        return new CommandFailed(Problem.Code.INVALID_ARGUMENT, message);
     }
 }

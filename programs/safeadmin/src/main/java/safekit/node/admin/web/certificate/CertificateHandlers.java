@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import safekit.api.CommandFailed;
 import safekit.api.Parameter;
-import safekit.api.Problem.Code;
 import safekit.api.catalog.CertificateOperations;
 import safekit.api.web.CertificateReport;
 import safekit.core.web.CertificateFacts;
@@ -48,8 +47,7 @@ record CertificateHandlers(Certificates certificates, ServerNames names, Instant
             if (CertificateFacts.normalize(host) != null) {
                 hosts.add(host);
             } else if (!host.isEmpty()) {
-                throw new CommandFailed(
-                        Code.INVALID_ARGUMENT,
+                throw CommandFailed.invalid(
                         "'%s' is neither a DNS name nor an IP address".formatted(host));
             }
         }

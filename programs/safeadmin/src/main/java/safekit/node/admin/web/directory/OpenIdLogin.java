@@ -50,8 +50,7 @@ public final class OpenIdLogin {
      */
     public OpenIdRedirect begin(String redirect) throws CommandFailed {
         if (!isRedirect(redirect)) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "the redirect URI must be https://HOST:PORT/openid");
+            throw CommandFailed.invalid("the redirect URI must be https://HOST:PORT/openid");
         }
         OpenIdProvider provider = provider();
         Attempt attempt = pending.add(redirect);

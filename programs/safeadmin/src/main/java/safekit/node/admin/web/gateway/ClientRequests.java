@@ -105,8 +105,7 @@ record ClientRequests(
         if (arguments.has(Common.EXPECTED_STATE)
                 && isForwarded(arguments)
                 && !NodeForwarder.wantsPlainAnswer(arguments)) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT, "an expected state needs a single node and JSON output");
+            throw CommandFailed.invalid("an expected state needs a single node and JSON output");
         }
         return arguments.with(Common.COMMAND_LINE, WebArguments.commandLine(arguments));
     }

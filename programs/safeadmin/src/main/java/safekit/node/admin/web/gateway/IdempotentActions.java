@@ -56,8 +56,7 @@ final class IdempotentActions {
     int run(String user, String key, Arguments<?> arguments, Exchange exchange, Action action)
             throws CommandFailed, InterruptedException {
         if (key.length() > MAX_KEY_LENGTH) {
-            throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
+            throw CommandFailed.invalid(
                     "the idempotency key is longer than %d characters".formatted(MAX_KEY_LENGTH));
         }
         String id = hash(Stream.of(user, key));

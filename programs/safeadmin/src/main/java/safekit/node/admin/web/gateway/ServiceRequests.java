@@ -54,7 +54,7 @@ final class ServiceRequests {
             throws IOException, CommandFailed, InterruptedException {
         int port = arguments.get(GatewayOperations.PORT);
         if (port > MAX_PORT) {
-            throw new CommandFailed(Code.INVALID_ARGUMENT, port + " is not a port");
+            throw CommandFailed.invalid(port + " is not a port");
         }
         String token = arguments.find(GatewayOperations.RELAY_TOKEN);
         String failure = arguments.find(GatewayOperations.FAILURE);

@@ -1,5 +1,7 @@
 package safekit.node.admin.web.gateway;
 
+import static safekit.api.CommandFailed.invalid;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -167,9 +169,5 @@ final class WebArguments {
                         ? text.substring(0, MAX_LOGGED_LENGTH) + "..."
                         : text;
         return UNPRINTABLE.matcher(cut).replaceAll("?");
-    }
-
-    private static CommandFailed invalid(String message) {
-        return new CommandFailed(Code.INVALID_ARGUMENT, message);
     }
 }

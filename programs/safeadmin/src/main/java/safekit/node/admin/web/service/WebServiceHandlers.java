@@ -2,7 +2,6 @@ package safekit.node.admin.web.service;
 
 import java.io.IOException;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
 import safekit.api.Role;
 import safekit.api.catalog.WebOperations;
 import safekit.api.web.WebBootSetting;
@@ -34,8 +33,7 @@ public record WebServiceHandlers(
         boolean http = call.has(WebOperations.HTTP);
         boolean transport = http || call.has(WebOperations.HTTPS);
         if (http && call.has(WebOperations.HTTPS)) {
-            throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT, "--http and --https exclude each other");
+            throw CommandFailed.invalid("--http and --https exclude each other");
         }
         String password = call.find(WebOperations.PASSWORD);
         if (password == null) {
@@ -52,7 +50,7 @@ public record WebServiceHandlers(
         if (password != null) {
             setPassword(call, password);
         } else if (!transport || !accounts.isSetUp()) {
-            throw new CommandFailed(Problem.Code.INVALID_ARGUMENT, "webservercfg needs a password")
+            throw CommandFailed.invalid("webservercfg needs a password")
                     .advise("add the option -passwd");
         }
         if (http && accounts.config().authentication() == Authentication.FILE) {
