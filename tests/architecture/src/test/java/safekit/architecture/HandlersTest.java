@@ -26,7 +26,7 @@ class HandlersTest {
                         "safekit.node.admin.platform.link",
                         "safekit.node.admin.web.gateway")
                 .and() // The transports of SNMP's socket, of local steps and of the collector's
-                       // pipe.
+                // pipe.
                 .haveNameNotMatching(
                         ".*\\.(snmp\\.SnmpCommands.*|platform\\.Daemon|support\\.Main)")
                 .should()

@@ -9,8 +9,8 @@ import safekit.core.protocol.bytes.Refused;
 /**
  * Follows the changes of one session on the secondary: which are received, applied, and on the
  * disk. It does not know which extents may be on one disk only; the sender knows that
- * (docs/decisions/013-resync-after-a-crash.md). The changes themselves wait in a queue of the caller.
- * Single-threaded; a change allocates nothing.
+ * (docs/decisions/013-resync-after-a-crash.md). The changes themselves wait in a queue of the
+ * caller. Single-threaded; a change allocates nothing.
  */
 public final class Receiver {
     private final long session;

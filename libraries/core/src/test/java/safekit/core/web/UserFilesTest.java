@@ -70,7 +70,7 @@ class UserFilesTest {
             delimiter = '|',
             textBlock =
                     """
-                    ann:secret        | Admin : ann      | user.conf  | no bcrypt or apr1
+                    ann:secret        | Admin : ann      | user.conf  | not a bcrypt or apr1
                     ann secret        | Admin : ann      | user.conf  | expected NAME:HASH
                     ann:HASH;ann:HASH | Admin : ann      | user.conf  | listed twice
                     ann:COSTLY        | Admin : ann      | user.conf  | cost of ann is 31

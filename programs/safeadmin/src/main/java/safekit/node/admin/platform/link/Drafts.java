@@ -1,4 +1,4 @@
-package safekit.node.admin.platform.module;
+package safekit.node.admin.platform.link;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,7 +10,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.Result;
 import safekit.api.catalog.DraftOperations;
-import safekit.node.admin.platform.link.NodeClient;
+import safekit.node.admin.platform.module.EditableFiles;
 import safekit.node.admin.platform.operation.Call;
 
 /** Reads the text that a request is about, and asks other nodes about it. */
