@@ -58,6 +58,7 @@ module safekit.core {
     exports safekit.core.replication.backup;
     exports safekit.core.replication.coverage;
     exports safekit.core.replication.quarantine;
+    exports safekit.core.replication.replica;
     exports safekit.core.replication.volume;
     exports safekit.core.web;
 }

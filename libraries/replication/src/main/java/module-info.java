@@ -12,5 +12,6 @@ module safekit.replication {
 
     exports safekit.replication;
     exports safekit.replication.quarantine;
+    exports safekit.replication.replica;
     exports safekit.replication.settings;
 }

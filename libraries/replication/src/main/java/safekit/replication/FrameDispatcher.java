@@ -4,6 +4,7 @@ import safekit.core.ha.mirror.Control;
 import safekit.core.ha.mirror.Event;
 import safekit.core.protocol.bytes.Refusal;
 import safekit.core.protocol.bytes.Refused;
+import safekit.core.protocol.wire.ReplicaSignal;
 import safekit.core.protocol.wire.Signal;
 import safekit.core.replication.Outstanding;
 import safekit.linux.concurrent.Threads;
@@ -67,6 +68,10 @@ final class FrameDispatcher implements Connection.Listener {
         switch (frame.type()) {
             case OPERATIONS, CHECKPOINT, RETIRE, ASYNC -> secondary.frame(link, frame);
             case ACK -> acknowledged(frame.acknowledged(settings.acknowledgeOnReceipt()));
+            case REPLICA -> {
+                var signal = (ReplicaSignal) frame.signal();
+                secondary.runInOrder(link, frame, () -> owner.replica().follow(signal));
+            }
             default -> signal(frame.signal());
         }
     }
@@ -125,6 +130,7 @@ final class FrameDispatcher implements Connection.Listener {
             case Signal.Checkpoint c -> {}
             case Signal.Retire r -> {}
             case Signal.Async a -> {}
+            case ReplicaSignal _ -> {}
         }
     }
 

@@ -28,6 +28,7 @@ import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 import safekit.replication.quarantine.QuarantineRequest;
+import safekit.replication.replica.Destination;
 import safekit.replication.secondary.FirstResyncQuarantine;
 import safekit.replication.secondary.Freeze;
 import safekit.replication.selection.Exclusions;
@@ -100,6 +101,16 @@ public final class ReplicatedDirectories implements Closeable {
         }
         directories.tree = new SnapshotTree(new HandleTree(directories.trees));
         return directories;
+    }
+
+    /** Opens these directories without exclusions, for a receiver that has no files of its own. */
+    public static ReplicatedDirectories open(List<Path> paths) throws IOException {
+        return open(paths, Selection.everything(paths.size()));
+    }
+
+    /** Hands the directories over to a session of a replica's receiver. */
+    public Destination.Copy asCopy(boolean isIncremental, Optional<QuarantineRequest> quarantine) {
+        return new Destination.Copy(tree(), this, isIncremental, quarantine);
     }
 
     /** The path of the directory at this position of the configuration. */

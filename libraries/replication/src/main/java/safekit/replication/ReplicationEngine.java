@@ -26,7 +26,9 @@ import safekit.replication.primary.Primary;
 import safekit.replication.primary.Sender;
 import safekit.replication.primary.TrafficMeter;
 import safekit.replication.quarantine.QuarantineRequest;
+import safekit.replication.replica.ReplicaFeed;
 import safekit.replication.resync.Resync;
+import safekit.replication.resync.SenderLogs;
 import safekit.replication.secondary.Freeze;
 import safekit.replication.secondary.OverwriteListener;
 import safekit.replication.secondary.Quarantine;
@@ -74,6 +76,7 @@ public final class ReplicationEngine implements AutoCloseable {
     private final Verifications verifications;
     private final ReplicationQueries inquiries;
     private final Barriers barriers;
+    private final ReplicaFeed replica;
     private volatile long stalledSession;
 
     /** The session in which this node is the secondary; 0 when there is none. */
@@ -107,7 +110,10 @@ public final class ReplicationEngine implements AutoCloseable {
         this.report = report;
         this.events = events;
         this.clock = clock;
-        sender = new Sender(tree, clock, settings, traffic);
+        sender = new Sender(tree, clock, settings, traffic, Sender.Target.SECONDARY);
+        replica =
+                new ReplicaFeed(
+                        tree, sender, report::path, note -> report.note("replica: " + note));
         meter = new TrafficMeter(traffic, sender, System.nanoTime());
         log = ChangeLog.of(settings, this::fail, () -> raise(Event.ActivityGrew::new));
         primary = new Primary(tree, sender, log, settings, () -> stall(DIVERGED));
@@ -116,7 +122,7 @@ public final class ReplicationEngine implements AutoCloseable {
         secondary =
                 new Secondary(
                         new UnlockedTree(
-                                tree,
+                                replica.recordingTree(),
                                 (file, flags) -> report.warn(failureMessages.locked(file, flags))),
                         failureMessages,
                         settings.acknowledgeOnReceipt(),
@@ -125,7 +131,7 @@ public final class ReplicationEngine implements AutoCloseable {
                         this::cannotApply,
                         this::checkpointHeld,
                         verifications.results());
-        resync = new Resync(sender, tree, log, settings, report, this::raise);
+        resync = new Resync(sender, tree, settings, report, this::raise);
         barriers =
                 new Barriers(
                         sender,
@@ -160,7 +166,11 @@ public final class ReplicationEngine implements AutoCloseable {
 
     /** The sink to which the mount of this directory reports its changes. */
     public ChangeSink sink(int directory) {
-        return primary.sink(directory);
+        return replica.around(primary.sink(directory), directory);
+    }
+
+    public ReplicaFeed replica() {
+        return replica;
     }
 
     /** How many messages and connections were refused. */
@@ -275,7 +285,7 @@ public final class ReplicationEngine implements AutoCloseable {
         connection.session(session);
         Link link = connection.current();
         if (link != null) {
-            resync.start(session, plan, own, since, link);
+            resync.start(session, plan, new SenderLogs.Stored(log, own, sender), since, link);
         }
     }
 
@@ -285,6 +295,7 @@ public final class ReplicationEngine implements AutoCloseable {
      * @param order where to save the changes that the primary never had; empty if there are none
      */
     public void receive(long session, GenerationRecord own, Optional<QuarantineRequest> order) {
+        replica.setServing(false);
         log.runLocked(sender, log::follow);
         connection.session(session);
         secondarySession = session;
@@ -296,7 +307,7 @@ public final class ReplicationEngine implements AutoCloseable {
         secondary.begin(session, true, listener.getFirst());
         Link link = connection.current();
         if (link != null) {
-            resync.sendLogs(session, own, link);
+            resync.sendLogs(session, log, own.logs(), link);
         }
     }
 
@@ -333,6 +344,7 @@ public final class ReplicationEngine implements AutoCloseable {
 
     /** Makes this node receive the operations of the session from now on, after a switchover. */
     public void follow(long session) {
+        replica.setServing(false);
         log.runLocked(sender, log::follow);
         sender.locked(
                 () -> {
@@ -482,6 +494,7 @@ public final class ReplicationEngine implements AutoCloseable {
     /** Ends everything at once, because the process ends. */
     @Override
     public void close() {
+        replica.setServing(false);
         endpoint.close();
         connection.close(timer);
         acknowledge(AckRule.NOTHING);

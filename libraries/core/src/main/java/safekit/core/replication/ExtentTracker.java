@@ -92,7 +92,7 @@ public final class ExtentTracker {
      */
     public void fileCreated(FileId file, Optional<Entry> as) {
         boolean found = as.isEmpty() || covers(new LogRecord.NameOf(as.get()));
-        if (found && fresh.size() < FRESH_MAX) {
+        if (found && !currentLog.everything() && fresh.size() < FRESH_MAX) {
             fresh.add(file.number(), file.generation(), 0);
         }
     }

@@ -49,6 +49,7 @@ public final class SendWindow {
 
     private final ArrayDeque<Sample> samples = new ArrayDeque<>();
     private final long[] sent = new long[Flow.values().length];
+    private final boolean liftsWhenStalled;
     private long[] confirmed = sent.clone();
     private long unsampled;
     private long reserved;
@@ -56,7 +57,16 @@ public final class SendWindow {
     private long roundTrip = Long.MAX_VALUE;
     private long lastProgress;
 
-    public SendWindow() {}
+    public SendWindow() {
+        this(true);
+    }
+
+    /**
+     * @param liftsWhenStalled see {@link #isStalled}; not needed if only the resync is limited
+     */
+    public SendWindow(boolean liftsWhenStalled) {
+        this.liftsWhenStalled = liftsWhenStalled;
+    }
 
     /**
      * The limit after a confirmation. It grows at most to twice the demand, because a traffic
@@ -84,7 +94,7 @@ public final class SendWindow {
      * the application, and {@code sendtimeout} detects it only once the socket is full.
      */
     public boolean isStalled(long now) {
-        return !samples.isEmpty() && now - lastProgress > STALL;
+        return liftsWhenStalled && !samples.isEmpty() && now - lastProgress > STALL;
     }
 
     /** The most that the resync should send at once, so that two pieces fit into the limit. */

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.replication.ExtentTracker;
 import safekit.core.replication.Extents;
+import safekit.core.replication.FileId;
 import safekit.core.replication.LogRecord;
 import safekit.replication.log.ExtentFiles;
 import safekit.replication.log.FineMaps;
@@ -17,7 +18,7 @@ import safekit.replication.settings.ReplicationSettings;
  * of them writes for all (group commit), without the sender's lock. Everything else is guarded by
  * that lock.
  */
-public final class ChangeLog {
+public final class ChangeLog implements IntentLog {
     /**
      * With this many extents in one log (16 GiB of data) the next checkpoint should come sooner.
      */
@@ -85,7 +86,13 @@ public final class ChangeLog {
                 });
     }
 
-    ExtentTracker tracker() {
+    @Override
+    public void written(FileId file, long offset, long length) {
+        fine.written(file.number(), file.generation(), offset, length);
+    }
+
+    @Override
+    public ExtentTracker tracker() {
         return tracker;
     }
 
@@ -98,12 +105,13 @@ public final class ChangeLog {
      * Whether a record could not be made durable: changes wait until the generation record on the
      * disk says that the log is not complete.
      */
+    @Override
     public boolean isBroken() {
         return failed && !degraded;
     }
 
-    /** Whether changes are made without being logged. */
-    boolean isDegraded() {
+    @Override
+    public boolean isDegraded() {
         return degraded;
     }
 
@@ -120,6 +128,7 @@ public final class ChangeLog {
      * Writes these records to the disk. Returns, with the lock, when they are there or when that
      * failed.
      */
+    @Override
     public void append(List<LogRecord> records, Sender sender) {
         waiting.addAll(records);
         requested++;

@@ -10,9 +10,9 @@ import safekit.linux.fuse.Change;
 import safekit.replication.tree.TreeAccess;
 
 /** A change of the file system, with files and names as the replication knows them. */
-record FileChange(int directory, Change change, TreeAccess tree) {
+public record FileChange(int directory, Change change, TreeAccess tree) {
     /** The file that is changed. A new file has an id only after it was made. */
-    FileId file() {
+    public FileId file() {
         return tree.id(directory, change.inode, change.generation);
     }
 
@@ -31,7 +31,7 @@ record FileChange(int directory, Change change, TreeAccess tree) {
     }
 
     /** The name that is changed. */
-    Entry entry() {
+    public Entry entry() {
         return new Entry(parent(), Name.of(change.name));
     }
 
@@ -41,7 +41,7 @@ record FileChange(int directory, Change change, TreeAccess tree) {
     }
 
     /** The other name of a rename. */
-    Entry newEntry() {
+    public Entry newEntry() {
         return new Entry(
                 tree.id(directory, change.newParentInode, change.newParentGeneration),
                 Name.of(change.newName));

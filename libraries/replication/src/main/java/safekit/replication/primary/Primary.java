@@ -29,7 +29,7 @@ import safekit.replication.tree.TreeAccess;
 public final class Primary {
     private final TreeAccess tree;
     private final Sender sender;
-    private final ChangeLog log;
+    private final IntentLog log;
     private final ChangeRecords changeRecords;
     private final ChangeTranslator translator;
 
@@ -50,7 +50,7 @@ public final class Primary {
     public Primary(
             TreeAccess tree,
             Sender sender,
-            ChangeLog log,
+            IntentLog log,
             ReplicationSettings settings,
             Runnable diverged) {
         this.tree = tree;
@@ -279,8 +279,7 @@ public final class Primary {
     }
 
     private void write(ChangeLocks.PendingChange pending, int directory, Change change) {
-        FileId file = pending.file;
-        log.fine().written(file.number(), file.generation(), change.offset, change.length);
+        log.written(pending.file, change.offset, change.length);
         pending.sequence = sender.begin(directory, change.length);
         if (!sender.isReplicating()) {
             sender.unsentBytes += change.length;

@@ -63,9 +63,23 @@ public final class Sender {
     private final LinkedHashSet<FileId> dirtyTimes = new LinkedHashSet<>();
 
     private final ReplicationSettings settings;
+    private final Target target;
+
+    /** Who receives the changes. */
+    public enum Target {
+        /** The application is slowed down to its speed during a resync. */
+        SECONDARY,
+        /** The application is never slowed down. */
+        REPLICA
+    }
 
     public Sender(
-            TreeAccess tree, LongSupplier clock, ReplicationSettings settings, Traffic traffic) {
+            TreeAccess tree,
+            LongSupplier clock,
+            ReplicationSettings settings,
+            Traffic traffic,
+            Target target) {
+        this.target = target;
         this.tree = tree;
         this.traffic = traffic;
         this.settings = settings;
@@ -193,7 +207,11 @@ public final class Sender {
     /** Whether a change has to wait for the {@link SendWindow} of a resync. */
     boolean throttles(Change change) {
         long bytes = change.kind == Change.Kind.WRITE ? change.length : 0;
-        return resyncing() && window.isFull(Flow.ofChange(bytes), now());
+        return limitsChanges() && window.isFull(Flow.ofChange(bytes), now());
+    }
+
+    private boolean limitsChanges() {
+        return target == Target.SECONDARY && resyncing();
     }
 
     /** Whether changes are sent although nobody waits for their confirmation. */
@@ -249,7 +267,7 @@ public final class Sender {
         }
         session = newSession;
         link = to;
-        window = new SendWindow();
+        window = new SendWindow(target == Target.SECONDARY);
         known.open(resync, newlyKnown);
         checkpoints = 0;
         flight.outstanding().open();
@@ -280,6 +298,14 @@ public final class Sender {
         checkpoints++;
         put(new Signal.Checkpoint(checkpoints, flight.outstanding().newest()));
         return checkpoints;
+    }
+
+    /**
+     * The session of a secondary that is in sync and understands signals about a replica, else 0.
+     */
+    public long replicaAwareSession() {
+        Link to = link;
+        return paired && to != null && to.peerSupportsReplicas() ? session : 0;
     }
 
     public void put(Signal signal) {
@@ -317,7 +343,7 @@ public final class Sender {
     }
 
     private void countChange(long sequence, int bytes) {
-        if (resyncing()) {
+        if (limitsChanges()) {
             window.sent(Flow.ofChange(bytes), sequence, bytes, now());
         }
     }

@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
  * Limits how fast a resync sends its data ({@code reiallowedbw}). A resync that had to wait may not
  * catch up in a burst. Used by the copying thread.
  */
-final class BandwidthLimit {
+public final class BandwidthLimit {
     private static final long MAX_BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int MIN_CHUNK_BYTES = 64 << 10;
 
@@ -21,7 +21,7 @@ final class BandwidthLimit {
      * @param bytesPerSecond 0 = no limit
      * @param clock nanoseconds
      */
-    BandwidthLimit(long bytesPerSecond, LongSupplier clock) {
+    public BandwidthLimit(long bytesPerSecond, LongSupplier clock) {
         this.bytesPerSecond = bytesPerSecond;
         this.clock = clock;
         freeAt = clock.getAsLong();
@@ -30,7 +30,7 @@ final class BandwidthLimit {
     /**
      * Charges these bytes against the limit. Returns the nanoseconds to wait before they are sent.
      */
-    synchronized long reserve(long bytes) {
+    public synchronized long reserve(long bytes) {
         if (bytesPerSecond == 0) {
             return 0;
         }

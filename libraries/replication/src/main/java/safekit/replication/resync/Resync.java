@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import safekit.core.ha.generation.GenerationComparison;
-import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.generation.Logs;
 import safekit.core.ha.mirror.Event;
 import safekit.core.protocol.bytes.Bytes;
@@ -46,7 +45,6 @@ public final class Resync {
 
     private final Sender sender;
     private final TreeAccess tree;
-    private final ChangeLog log;
     private final ReplicationSettings settings;
     private final Report report;
     private final Consumer<LongFunction<Event>> raise;
@@ -75,13 +73,11 @@ public final class Resync {
     public Resync(
             Sender sender,
             TreeAccess tree,
-            ChangeLog log,
             ReplicationSettings settings,
             Report report,
             Consumer<LongFunction<Event>> raise) {
         this.sender = sender;
         this.tree = tree;
-        this.log = log;
         this.settings = settings;
         this.report = report;
         this.raise = raise;
@@ -94,14 +90,13 @@ public final class Resync {
      * Sends this node's logs to the primary, as secondary. This has a separate thread, because it
      * may have to search for files.
      */
-    public void sendLogs(long sessionId, GenerationRecord own, Link link) {
+    public void sendLogs(long sessionId, ChangeLog log, Logs stored, Link link) {
         Threads.start(
                 "replication logs",
                 () -> {
                     try {
-                        Logs logs = own.logs();
-                        sendLog(sessionId, link, CHANGES, logs.changes());
-                        sendLog(sessionId, link, ACTIVITY, logs.activity());
+                        sendLog(sessionId, link, CHANGES, log, stored.changes());
+                        sendLog(sessionId, link, ACTIVITY, log, stored.activity());
                     } catch (IOException failed) {
                         end(link, failed);
                     }
@@ -120,7 +115,11 @@ public final class Resync {
     }
 
     private void sendLog(
-            long sessionId, Link link, Signal.ExtentsPart.Which which, List<Integer> numbers)
+            long sessionId,
+            Link link,
+            Signal.ExtentsPart.Which which,
+            ChangeLog log,
+            List<Integer> numbers)
             throws IOException {
         Extents own = sender.getWithLock(() -> log.union(numbers));
         List<LogRecord> records = LoggedFiles.completeForPeer(tree, own).records();
@@ -144,6 +143,12 @@ public final class Resync {
                     parts.clear();
                     logs.clear();
                 });
+    }
+
+    /** Like {@link #expect}, for a receiver that has no changes of its own. */
+    public void expectNoLogs(long newSession) {
+        expect(newSession);
+        sender.locked(() -> logs.putAll(Map.of(CHANGES, new Extents(), ACTIVITY, new Extents())));
     }
 
     /** Called when the session has ended. The caller holds the sender's lock. */
@@ -187,20 +192,12 @@ public final class Resync {
      * @param since seconds of the Unix epoch, for {@link GenerationComparison.Copy#SINCE_DATE}
      */
     public void start(
-            long sessionId,
-            GenerationComparison.Copy plan,
-            GenerationRecord own,
-            long since,
-            Link link) {
+            long sessionId, GenerationComparison.Copy plan, SenderLogs own, long since, Link link) {
         Threads.start("replication copies", () -> run(sessionId, plan, own, since, link));
     }
 
     private void run(
-            long sessionId,
-            GenerationComparison.Copy copy,
-            GenerationRecord own,
-            long since,
-            Link link) {
+            long sessionId, GenerationComparison.Copy copy, SenderLogs own, long since, Link link) {
         ResyncSettings how = settings.copy();
         var pace = new BandwidthLimit(how.bytesPerSecond(), System::nanoTime);
         var steps = new StepRunner(sender, sessionId, how.timeoutNanos());
@@ -254,13 +251,9 @@ public final class Resync {
      * determined the doubtful names, because these decide how files are introduced.
      */
     private ResyncPlanner.Planned begin(
-            Copier work,
-            long sessionId,
-            Link link,
-            GenerationComparison.Copy copy,
-            GenerationRecord own)
+            Copier work, long sessionId, Link link, GenerationComparison.Copy copy, SenderLogs own)
             throws IOException, Cancelled {
-        var planning = new ResyncPlanner(sender, tree, log, copy, own, awaitPeerLogs(sessionId));
+        var planning = new ResyncPlanner(sender, tree, copy, own, awaitPeerLogs(sessionId));
         planning.prepare(System.nanoTime() + settings.lockTimeoutNanos());
         sender.lock.lock();
         try {

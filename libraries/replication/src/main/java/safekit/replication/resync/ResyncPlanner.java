@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import safekit.core.ha.generation.GenerationComparison;
-import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.replication.Entry;
 import safekit.core.replication.Extents;
 import safekit.core.replication.FileId;
@@ -19,7 +18,6 @@ import safekit.core.replication.Path;
 import safekit.core.replication.ResyncPlan;
 import safekit.replication.log.HardLinks;
 import safekit.replication.log.LoggedFiles;
-import safekit.replication.primary.ChangeLog;
 import safekit.replication.primary.Sender;
 import safekit.replication.tree.FilePaths;
 import safekit.replication.tree.TreeAccess;
@@ -37,9 +35,8 @@ final class ResyncPlanner {
 
     private final Sender sender;
     private final TreeAccess tree;
-    private final ChangeLog log;
     private final GenerationComparison.Copy copy;
-    private final GenerationRecord own;
+    private final SenderLogs own;
     private final ResyncPlan.NodeLogs theirs;
     private Optional<Collection<HardLinks.Names>> links = Optional.empty();
 
@@ -49,14 +46,12 @@ final class ResyncPlanner {
     ResyncPlanner(
             Sender sender,
             TreeAccess tree,
-            ChangeLog log,
             GenerationComparison.Copy copy,
-            GenerationRecord own,
+            SenderLogs own,
             ResyncPlan.NodeLogs theirs)
             throws IOException {
         this.sender = sender;
         this.tree = tree;
-        this.log = log;
         this.copy = copy;
         this.own = own;
         this.theirs =
@@ -130,17 +125,9 @@ final class ResyncPlanner {
         }
         sender.lock.lock();
         try {
-            log(records);
+            own.append(records);
         } finally {
             sender.lock.unlock();
-        }
-    }
-
-    /** Writes records to the log. The caller holds the sender's lock. */
-    private void log(List<LogRecord> records) throws IOException {
-        log.append(records, sender);
-        if (log.isBroken()) {
-            throw new IOException("the extent log cannot be written");
         }
     }
 
@@ -156,16 +143,11 @@ final class ResyncPlanner {
         var receivers = new Extents();
         receivers.addAll(theirs.changes());
         receivers.addAll(theirs.activity());
-        return new Planned(plan, new ZoneSelector(sender, log.fine().map(), receivers, resumed));
+        return new Planned(plan, new ZoneSelector(sender, own.fineMap(), receivers, resumed));
     }
 
     private ResyncPlan fromLogs() throws IOException {
-        boolean point = copy == GenerationComparison.Copy.SINCE_POINT;
-        var mine =
-                new ResyncPlan.NodeLogs(
-                        log.union(point ? own.logs().point() : own.logs().changes()),
-                        log.union(own.logs().activity()));
-        return ResyncPlan.of(copy, mine, theirs);
+        return ResyncPlan.of(copy, own.read(copy), theirs);
     }
 
     /** Returns this plan, or a full resync if some hard links were not found. */
@@ -180,7 +162,7 @@ final class ResyncPlanner {
         }
         if (links.isEmpty()) {
             // Otherwise an incremental resync after an interruption would trust the partial result.
-            log(List.of(new LogRecord.Everything()));
+            own.append(List.of(new LogRecord.Everything()));
             return ResyncPlan.of(GenerationComparison.Copy.EVERYTHING, NOTHING, NOTHING);
         }
         sender.known.setDoubtfulNames(names::contains);

@@ -2,6 +2,7 @@ package safekit.replication.secondary;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -116,6 +117,22 @@ final class Applier {
     /** Closes the files that were written, after an operation failed. */
     void abandon() {
         written.abandon();
+    }
+
+    /** Releases all descriptors, for a process that outlives its {@link Secondary}. */
+    void close() {
+        abandon();
+        try {
+            closeAllUnnamed();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void closeAllUnnamed() throws IOException {
+        for (FileId own : List.copyOf(unnamed.keySet())) {
+            closeUnnamed(own);
+        }
     }
 
     /** Writes data that a resync copies. The times of the file follow later. */
@@ -303,9 +320,7 @@ final class Applier {
     /** If the previous applier belongs to another session, closes its unnamed files. */
     Applier after(@Nullable Applier other) throws IOException {
         if (other != null && other != this) {
-            for (FileId own : List.copyOf(other.unnamed.keySet())) {
-                other.closeUnnamed(own);
-            }
+            other.closeAllUnnamed();
         }
         return this;
     }

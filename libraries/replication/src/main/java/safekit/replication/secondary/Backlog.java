@@ -42,7 +42,9 @@ final class Backlog {
         ReceiveBuffer.Slab slab = received.store(from, frame.from(), frame.to());
         int end = slab.bytes().position();
         int start = end - (frame.to() - frame.from());
-        add(new QueuedFrame(session, link, frame.sequence(), slab, start, end, frame.newer(), 0));
+        add(
+                new QueuedFrame(
+                        session, link, frame.sequence(), slab, start, end, frame.newer(), 0, null));
     }
 
     void add(QueuedFrame item) {

@@ -7,7 +7,7 @@ import safekit.replication.stream.Link;
 
 /**
  * One item of the {@link Backlog}, usually a frame of operations. An item without a slab is a
- * checkpoint. One without a link closes the written files and sets their times.
+ * checkpoint or an action. One without a link closes the written files and sets their times.
  */
 record QueuedFrame(
         Session session,
@@ -17,7 +17,8 @@ record QueuedFrame(
         int from,
         int to,
         boolean newer,
-        long checkpoint) {
+        long checkpoint,
+        Secondary.@Nullable Action action) {
     /** A session, and the objects that belong to it. */
     record Session(long id, Receiver receiver, Applier applier) {}
 
@@ -25,7 +26,7 @@ record QueuedFrame(
 
     /** The item at which a {@link Freeze} begins. */
     static QueuedFrame freeze(Session session) {
-        return new QueuedFrame(session, null, 0, null, 0, 0, false, FREEZE);
+        return new QueuedFrame(session, null, 0, null, 0, 0, false, FREEZE, null);
     }
 
     boolean isFreeze() {

@@ -165,9 +165,14 @@ public final class Secondary {
     private void queueCloseFiles() {
         QueuedFrame.Session now = session;
         if (now != null) {
-            backlog.add(new QueuedFrame(now, null, 0, null, 0, 0, false, 0));
+            backlog.add(new QueuedFrame(now, null, 0, null, 0, 0, false, 0, null));
             changed.signalAll();
         }
+    }
+
+    /** Waits until {@link #close} has taken effect, however long the disk hangs. */
+    public void awaitClosed() {
+        Interrupts.run(applierThread::join);
     }
 
     /** Ends the applier thread. After this nothing changes the tree, unless the disk hangs. */
@@ -259,6 +264,22 @@ public final class Secondary {
     }
 
     // ---- the reader thread
+
+    /** Work for the applier thread. Its failure counts like that of an operation. */
+    public interface Action {
+        void run() throws IOException;
+    }
+
+    /** Runs the action at this frame's position in the stream, unless something before it fails. */
+    public void runInOrder(Link link, Connection.Frame frame, Action action) {
+        locked(
+                () -> {
+                    QueuedFrame.Session now = session;
+                    if (now != null && frame.reader().session() == now.id() && !failed) {
+                        backlog.add(new QueuedFrame(now, link, 0, null, 0, 0, false, 0, action));
+                    }
+                });
+    }
 
     /** Takes a frame that has arrived. Waits while too much is to be applied. */
     public void frame(Link link, Connection.Frame frame) throws Refused {
@@ -355,7 +376,7 @@ public final class Secondary {
             throws Refused {
         if (frame.signal() instanceof Signal.Checkpoint(long number, long after)) {
             now.receiver().checkpoint(now.id(), number, after);
-            backlog.add(new QueuedFrame(now, link, 0, null, 0, 0, false, number));
+            backlog.add(new QueuedFrame(now, link, 0, null, 0, 0, false, number, null));
         }
     }
 
@@ -374,6 +395,9 @@ public final class Secondary {
             }
             item = next(item);
         }
+        if (last != null) {
+            last.close();
+        }
     }
 
     private void work(QueuedFrame item, @Nullable Link link) throws IOException, Refused {
@@ -389,7 +413,10 @@ public final class Secondary {
             item.session().applier().closeWrittenFiles();
             return;
         }
-        if (item.checkpoint() > 0) {
+        if (item.action() != null) {
+            item.session().applier().closeWrittenFiles();
+            item.action().run();
+        } else if (item.checkpoint() > 0) {
             checkpointReached(item);
         } else {
             apply(item, Objects.requireNonNull(item.slab()).bytes());

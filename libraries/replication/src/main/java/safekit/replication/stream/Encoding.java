@@ -7,6 +7,7 @@ import safekit.core.protocol.bytes.Writer;
 import safekit.core.protocol.wire.ControlCodec;
 import safekit.core.protocol.wire.CopyCodec;
 import safekit.core.protocol.wire.OperationWriter;
+import safekit.core.protocol.wire.ReplicaSignal;
 import safekit.core.protocol.wire.Signal;
 import safekit.core.protocol.wire.SignalCodec;
 import safekit.core.replication.Entry;
@@ -101,7 +102,12 @@ public final class Encoding {
     }
 
     public static ByteBuffer of(Signal signal) {
-        int room = signal instanceof Signal.ExtentsPart part ? part.content().length() : 0;
+        int room =
+                switch (signal) {
+                    case Signal.ExtentsPart part -> part.content().length();
+                    case ReplicaSignal replica -> replica.variableBytes();
+                    default -> 0;
+                };
         ByteBuffer out = littleEndian(SMALL + room);
         SignalCodec.write(new Writer(out), signal);
         return out.flip();

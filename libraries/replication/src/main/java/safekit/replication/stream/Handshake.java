@@ -174,6 +174,10 @@ public final class Handshake {
         return settings.compression() && (peerAbilities & Hello.COMPRESSION) != 0;
     }
 
+    boolean peerSupportsReplicas() {
+        return (peerAbilities & Hello.REPLICA) != 0;
+    }
+
     FrameReader frames() {
         return frames;
     }
@@ -191,7 +195,7 @@ public final class Handshake {
      * Makes this handshake stand for the whole stream, which goes over this channel, and returns
      * it.
      */
-    Handshake withChannel(ByteChannel all) {
+    public Handshake withChannel(ByteChannel all) {
         channel = all;
         return this;
     }
@@ -211,7 +215,7 @@ public final class Handshake {
                 WINDOW,
                 settings.extentSize(),
                 lane,
-                settings.compression() ? Hello.COMPRESSION : 0);
+                Hello.REPLICA | (settings.compression() ? Hello.COMPRESSION : 0));
     }
 
     private Header send(Hello hello) throws IOException {

@@ -25,7 +25,7 @@ public final class Link {
      * Receives the events of a connection. All methods but {@link #writable} are called on the
      * reader thread.
      */
-    interface Listener {
+    public interface Listener {
         /** The session whose frames are taken; 0 when there is none. */
         long session();
 
@@ -67,6 +67,7 @@ public final class Link {
     private final Outbox outbox;
     private final Compression compression = new Compression();
     private final boolean compresses;
+    private final boolean peerSupportsReplicas;
     private ByteBuffer in;
     private int smallReads;
 
@@ -93,7 +94,7 @@ public final class Link {
      * @param name the prefix of its thread names
      * @param packet the payload size at which a frame takes no further operation
      */
-    Link(Handshake handshake, Listener listener, Traffic traffic, String name, int packet) {
+    public Link(Handshake handshake, Listener listener, Traffic traffic, String name, int packet) {
 
         this.channel = handshake.channel();
         this.listener = listener;
@@ -101,6 +102,7 @@ public final class Link {
         this.frames = handshake.frames();
         this.writer = handshake.writer();
         this.compresses = handshake.compresses();
+        this.peerSupportsReplicas = handshake.peerSupportsReplicas();
         this.outbox = new Outbox(writer, packet);
         this.in = allocate(BufferPool.DEFAULT_BYTES);
         this.readerThread = Threads.unstarted(name + " reads", this::read);
@@ -111,8 +113,12 @@ public final class Link {
         return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
+    public boolean peerSupportsReplicas() {
+        return peerSupportsReplicas;
+    }
+
     /** Starts both threads. */
-    void start() {
+    public void start() {
         writerThread.start();
         readerThread.start();
     }
@@ -166,7 +172,7 @@ public final class Link {
     }
 
     /** Sends what is queued, then closes. */
-    void finish() {
+    public void finish() {
         finishing = true;
         wake();
     }

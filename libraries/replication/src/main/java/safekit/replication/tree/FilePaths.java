@@ -6,11 +6,14 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import safekit.core.replication.FileId;
 import safekit.core.replication.Name;
@@ -76,6 +79,34 @@ public final class FilePaths {
                         && Arrays.equals(root, Arrays.copyOf(kernelPath, root.length));
         List<Name> names = below ? names(kernelPath, start) : List.of();
         return names.isEmpty() ? Optional.empty() : Optional.of(new Path(rootId, names));
+    }
+
+    /**
+     * Loads the names of these files into the kernel's cache in one walk, which spares a search for
+     * each.
+     */
+    public static void preload(TreeAccess tree, Collection<FileId> files) throws IOException {
+        var missing = new HashSet<FileId>();
+        var numbers = new HashSet<Long>();
+        for (FileId file : files) {
+            if (tree.find(file).filter(node -> !node.directory()).isPresent()) {
+                missing.add(file);
+                numbers.add(file.number());
+            }
+        }
+        var directories = new ArrayDeque<FileId>();
+        for (int i = 0; i < tree.directories(); i++) {
+            directories.add(FileId.root(i));
+        }
+        while (!missing.isEmpty() && !directories.isEmpty()) {
+            FileId directory = directories.remove();
+            for (Name name : names(tree, directory, numbers::contains)) {
+                Optional<TreeAccess.Node> node = tree.lookup(directory, name);
+                node.ifPresent(each -> missing.remove(each.id()));
+                node.filter(TreeAccess.Node::directory)
+                        .ifPresent(each -> directories.add(each.id()));
+            }
+        }
     }
 
     /** Finds the file with this path. */
@@ -144,7 +175,7 @@ public final class FilePaths {
         directories.push(new Step(root, null, null));
         while (!directories.isEmpty()) {
             Step above = directories.pop();
-            for (Name name : names(tree, above.file, wanted)) {
+            for (Name name : names(tree, above.file, number -> number == wanted.number())) {
                 Optional<TreeAccess.Node> node = tree.lookup(above.file, name);
                 if (node.isEmpty()) {
                     continue;
@@ -165,11 +196,11 @@ public final class FilePaths {
      * The names of a directory that may lead to the file: those of directories, and those that may
      * be its own.
      */
-    private static List<Name> names(TreeAccess tree, FileId directory, FileId wanted)
+    private static List<Name> names(TreeAccess tree, FileId directory, LongPredicate wanted)
             throws IOException {
         var names = new ArrayList<Name>();
         try {
-            tree.visit(directory, number -> number == wanted.number(), names::add);
+            tree.visit(directory, wanted, names::add);
         } catch (NoSuchFileException gone) {
             return List.of();
         }

@@ -37,7 +37,9 @@ public enum FrameType {
     /** A {@link Signal.Owner}. */
     OWNER(15),
     /** The content of an {@link #OPERATIONS} frame, compressed with zstd. */
-    COMPRESSED(16);
+    COMPRESSED(16),
+    /** A {@link ReplicaSignal}. */
+    REPLICA(17);
 
     private static final FrameType[] ALL = values();
 

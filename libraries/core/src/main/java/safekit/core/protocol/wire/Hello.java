@@ -37,6 +37,9 @@ public record Hello(
     /** The ability to send and receive {@link FrameType#COMPRESSED} frames. */
     public static final long COMPRESSION = 1;
 
+    /** The ability to receive {@link FrameType#REPLICA} frames. */
+    public static final long REPLICA = 2;
+
     /** The length of a public key in bytes. */
     public static final int SHARE = 32;
 

@@ -5,7 +5,19 @@ import safekit.core.protocol.bytes.Bytes;
 /**
  * A small message on the stream that is neither a change, an acknowledgement nor a {@code Control}.
  */
-public sealed interface Signal {
+public sealed interface Signal
+        permits Signal.Checkpoint,
+                Signal.CheckpointDone,
+                Signal.Retire,
+                Signal.SyncDone,
+                Signal.Differences,
+                Signal.Verify,
+                Signal.Verified,
+                Signal.Async,
+                Signal.Owner,
+                Signal.ExtentsPart,
+                Signal.Goodbye,
+                ReplicaSignal {
     /** The type of frame that carries this signal. */
     default FrameType type() {
         return switch (this) {
@@ -20,6 +32,7 @@ public sealed interface Signal {
             case Owner _ -> FrameType.OWNER;
             case ExtentsPart _ -> FrameType.EXTENTS;
             case Goodbye _ -> FrameType.GOODBYE;
+            case ReplicaSignal _ -> FrameType.REPLICA;
         };
     }
 

@@ -36,6 +36,7 @@ public final class SignalCodec {
                     out.code(which).i32(part).flag(last).bytes32(content.toArray(), PART_MAX);
             case Signal.Goodbye(var why, var sentence) ->
                     out.code(why).text(sentence, SENTENCE_MAX);
+            case ReplicaSignal replica -> replica.write(out);
         }
     }
 
@@ -50,6 +51,7 @@ public final class SignalCodec {
                     case SYNC_DONE ->
                             new Signal.SyncDone(in.positive64("operation"), in.i32("error"));
                     case DIFFERENCES -> differences(in);
+                    case REPLICA -> ReplicaSignal.read(in);
                     case EXTENTS ->
                             new Signal.ExtentsPart(
                                     in.oneOf("extents", Signal.ExtentsPart.Which.values()),

@@ -25,7 +25,7 @@ final class Samples {
     static final Identity NODE1 = new Identity(0xC1C1L, 3, Header.nameOf("AM"), 1, 2);
     static final int OPERATIONS = 25;
     static final int CONTROLS = 7;
-    static final int SIGNALS = 11;
+    static final int SIGNALS = 17;
 
     private Samples() {}
 
@@ -131,6 +131,14 @@ final class Samples {
                     new Signal.Verified(
                             number, random.nextLong() >>> 1, random.nextLong() >>> 1, "w\u00f6rds");
             case 9 -> new Signal.Async(random.nextBoolean());
+            case 10 ->
+                    new ReplicaSignal.Offer(
+                            random.nextLong(), number, List.of("/a", "/w\u00f6rds"));
+            case 11 -> new ReplicaSignal.Accept(random.nextBoolean());
+            case 12 -> new ReplicaSignal.Configuration(bytes(random, 30));
+            case 13 -> new ReplicaSignal.Point(number, random.nextLong() >>> 1);
+            case 14 -> new ReplicaSignal.Stored(number);
+            case 15 -> new ReplicaSignal.KeepAlive();
             default -> new Signal.Owner(random.nextBoolean(), random.nextInt(), "w\u00f6rds");
         };
     }

@@ -1,0 +1,47 @@
+package safekit.core.replication.replica;
+
+import java.util.List;
+import safekit.core.config.module.network.ModulePorts;
+
+/**
+ * The settings of a module's replica, which all nodes store.
+ *
+ * @param directory the parent of the store on that node
+ * @param megabits the bandwidth limit per second, or 0
+ * @param addresses that replace the module's virtual IP addresses there; empty for the node's own
+ *     address
+ * @param macros {@code NAME=VALUE} for each macro that differs there
+ */
+public record ReplicaPlan(
+        String module,
+        int moduleId,
+        String node,
+        String directory,
+        boolean compression,
+        int megabits,
+        int keepHours,
+        List<String> addresses,
+        List<String> macros) {
+    public static final int DEFAULT_KEEP_HOURS = 48;
+    public static final int MAX_KEEP_HOURS = 744;
+
+    /** The module that runs the application on the replica. */
+    public String siteModule() {
+        return module + "-replica";
+    }
+
+    /** It must not be in use on any node, and those cannot be asked after a disaster. */
+    public int siteModuleId() {
+        return moduleId <= 9800 ? moduleId + 200 : moduleId - 200;
+    }
+
+    /** The replica does not run the module, so its port is free there. */
+    public int port() {
+        return ModulePorts.replication(moduleId);
+    }
+
+    public ReplicaPlan in(String other) {
+        return new ReplicaPlan(
+                module, moduleId, node, other, compression, megabits, keepHours, addresses, macros);
+    }
+}

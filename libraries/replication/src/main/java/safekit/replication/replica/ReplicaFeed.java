@@ -1,0 +1,273 @@
+package safekit.replication.replica;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import safekit.core.protocol.bytes.Bytes;
+import safekit.core.protocol.wire.ReplicaSignal;
+import safekit.core.replication.replica.FeedStatus;
+import safekit.core.replication.replica.FeedStatus.Phase;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
+import safekit.linux.fuse.ChangeSink;
+import safekit.replication.log.LoggedFiles;
+import safekit.replication.primary.Sender;
+import safekit.replication.tree.FailureMessages;
+import safekit.replication.tree.FilePaths;
+import safekit.replication.tree.TreeAccess;
+
+/**
+ * Sends a module's changes to its replica while this node runs the application, and keeps track of
+ * what the replica lacks while it is the secondary. Thread-safe.
+ */
+public final class ReplicaFeed {
+    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration MIN_RETRY = Duration.ofSeconds(1);
+
+    /**
+     * Each catch-up costs the application some speed, so one that fails is repeated ever more
+     * rarely.
+     */
+    private static final Duration MAX_RETRY = Duration.ofMinutes(1);
+
+    private final long source = ReplicaAddress.newId();
+    private final ChangeRecorder recorder = new ChangeRecorder(ReplicaAddress.EXTENT_BYTES);
+    private final TreeAccess tree;
+    private final Sender pair;
+    private final TraceReport report;
+
+    // Guarded by this.
+    private @Nullable Target target;
+    private boolean serving;
+    private boolean running;
+    private @Nullable FeedSession connected;
+
+    private volatile Bytes configuration = Bytes.NONE;
+
+    /** The session that gets the application's changes. */
+    private volatile @Nullable FeedSession attached;
+
+    private volatile Phase phase = Phase.CONNECTING;
+    private volatile String error = "";
+    private volatile FeedStatus.@Nullable Congestion congestion;
+    private volatile long pointMillis;
+    private final AtomicLong requestedFlushes = new AtomicLong();
+    private volatile long completedFlushes;
+
+    /**
+     * @param bytesPerSecond 0 for no limit
+     * @param interval between recovery points
+     */
+    public record Target(
+            ReplicaAddress replica, boolean compression, long bytesPerSecond, Duration interval) {}
+
+    /**
+     * @param pair sends to the secondary
+     */
+    @SuppressWarnings("exports") // Only the engine calls it.
+    public ReplicaFeed(
+            TreeAccess tree, Sender pair, IntFunction<String> paths, Consumer<String> trace) {
+        this.tree = tree;
+        this.pair = pair;
+        report =
+                new TraceReport(
+                        IntStream.range(0, tree.directories()).mapToObj(paths).toList(), trace);
+    }
+
+    /** The sink for the primary's mount of this directory. */
+    public ChangeSink around(ChangeSink pairSink, int directory) {
+        return new FeedSink(pairSink, directory, tree, recorder, () -> attached);
+    }
+
+    /** The tree to which the secondary applies changes. */
+    @SuppressWarnings("exports") // Only the engine calls it.
+    public TreeAccess recordingTree() {
+        return new RecordingTree(tree, recorder);
+    }
+
+    /** Called on the secondary, when everything before the primary's signal is applied. */
+    public void follow(ReplicaSignal signal) {
+        switch (signal) {
+            case ReplicaSignal.Point point -> recorder.begin(point.id());
+            case ReplicaSignal.Stored(long id) -> recorder.confirm(id);
+            default -> {}
+        }
+    }
+
+    /** Ends the current session, and connects to this target from now on. */
+    public synchronized void setTarget(@Nullable Target next) {
+        target = next;
+        error = "";
+        congestion = null;
+        if (next == null) {
+            recorder.forget();
+            pointMillis = 0;
+        }
+        restart("its settings have changed");
+    }
+
+    public void setConfiguration(Bytes archive) {
+        configuration = archive;
+    }
+
+    /** Must be true only while all changes of the files come through the mounts. */
+    public synchronized void setServing(boolean now) {
+        if (serving != now) {
+            serving = now;
+            pointMillis = 0;
+            error = "";
+            restart("this node no longer runs the application");
+        }
+    }
+
+    /** Called when the files may change unnoticed. */
+    public void distrust() {
+        recorder.forget();
+    }
+
+    private void restart(String why) {
+        if (connected != null) {
+            connected.fail(why);
+        }
+        if (serving && target != null && !running) {
+            running = true;
+            Threads.start("replica feed", this::run);
+        }
+    }
+
+    /** Returns whether the replica has stored a recovery point with all changes so far. */
+    public boolean flush(Duration timeout) {
+        long request = requestedFlushes.incrementAndGet();
+        return Poll.until(timeout, POLL, () -> completedFlushes >= request);
+    }
+
+    public FeedStatus status() {
+        FeedSession session = attached;
+        FeedStatus.Congestion now = session == null ? null : session.congestion();
+        return new FeedStatus(
+                wanted() == null ? Phase.IDLE : phase,
+                pointMillis,
+                session == null ? -1 : session.percent(),
+                now == null ? congestion : now,
+                error);
+    }
+
+    private synchronized @Nullable Target wanted() {
+        return serving ? target : null;
+    }
+
+    private synchronized @Nullable Target nextOrEnd() {
+        running = wanted() != null;
+        return wanted();
+    }
+
+    private void run() {
+        Duration backoff = MIN_RETRY;
+        for (Target next = nextOrEnd(); next != null; next = nextOrEnd()) {
+            Target current = next;
+            long before = pointMillis;
+            boolean wasCostly = attempt(current) && pointMillis == before;
+            backoff =
+                    wasCostly
+                            ? Collections.min(List.of(backoff.multipliedBy(4), MAX_RETRY))
+                            : MIN_RETRY;
+            Poll.until(backoff, POLL, () -> !current.equals(wanted()));
+        }
+    }
+
+    /** Runs a session until it ends. Returns whether the replica has accepted it. */
+    private boolean attempt(Target to) {
+        try (var session = new FeedSession(to, tree, report)) {
+            synchronized (this) {
+                if (!to.equals(wanted())) {
+                    return false;
+                }
+                connected = session;
+            }
+            catchUp(session);
+            stream(session, to.interval());
+        } catch (IOException e) {
+            String reason = FailureMessages.reason(e);
+            if (to.equals(wanted()) && !reason.equals(error)) {
+                error = reason;
+                report.note(reason);
+            }
+        }
+        FeedSession ended = attached;
+        congestion = ended == null ? null : ended.congestion();
+        synchronized (this) {
+            attached = null;
+            connected = null;
+        }
+        phase = Phase.CONNECTING;
+        return ended != null;
+    }
+
+    private void catchUp(FeedSession session) throws IOException {
+        if (session.offer(new ReplicaSignal.Offer(source, recorder.base(), report.directories()))) {
+            phase = Phase.CATCHING_UP;
+            FilePaths.preload(tree, LoggedFiles.of(recorder.changes()));
+        } else {
+            phase = Phase.COMPARING;
+            recorder.forget();
+        }
+        attached = session;
+        awaitChangesInProgress(session);
+        session.catchUp(recorder);
+    }
+
+    private void stream(FeedSession session, Duration interval) throws IOException {
+        Bytes sent = Bytes.NONE;
+        while (true) {
+            Deadline next = Deadline.after(interval);
+            long flushes = requestedFlushes.get();
+            if (!configuration.equals(sent)) {
+                sent = configuration;
+                session.send(new ReplicaSignal.Configuration(sent));
+            }
+            storePoint(session);
+            error = "";
+            congestion = null;
+            phase = Phase.STREAMING;
+            completedFlushes = flushes;
+            session.await(() -> next.hasPassed() || requestedFlushes.get() > flushes);
+        }
+    }
+
+    /**
+     * The two streams order concurrent changes differently. So the secondary gets two signals: the
+     * point has every change before the first, and none after the second.
+     */
+    private void storePoint(FeedSession session) throws IOException {
+        long id = ReplicaAddress.newId();
+        long pairSession = pair.getWithLock(pair::replicaAwareSession);
+        publish(new ReplicaSignal.Point(id, 0), pairSession);
+        awaitChangesInProgress(session);
+        pointMillis = session.storePoint(id);
+        awaitChangesInProgress(session);
+        publish(new ReplicaSignal.Stored(id), pairSession);
+    }
+
+    /** Updates the logs of both nodes. */
+    private void publish(ReplicaSignal signal, long pairSession) {
+        follow(signal);
+        pair.withLock(
+                () -> {
+                    if (pairSession != 0 && pairSession == pair.replicaAwareSession()) {
+                        pair.put(signal);
+                    }
+                });
+    }
+
+    private void awaitChangesInProgress(FeedSession session) throws IOException {
+        long begun = pair.getWithLock(pair.changeLocks::begun);
+        session.await(() -> pair.getWithLock(() -> pair.changeLocks.endedUpTo(begun)));
+    }
+}
