@@ -23,6 +23,7 @@ module safekit.api {
     exports safekit.api.monitoring;
     exports safekit.api.notification;
     exports safekit.api.release;
+    exports safekit.api.replica;
     exports safekit.api.replication;
     exports safekit.api.event;
     exports safekit.api.support;

@@ -13,11 +13,15 @@ import safekit.api.backup.RestorePlan;
 import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.DrillOperations;
 import safekit.api.catalog.ReleaseOperations;
+import safekit.api.catalog.ReplicaOperations;
 import safekit.api.control.ChangePlan;
 import safekit.api.release.ReleasePlan;
 import safekit.core.protocol.local.LocalMessage.Request;
 
-/** Shows the plan of a drill, a restore or a release, and runs it if the user agrees. */
+/**
+ * Shows the plan of a drill, a restore, a release or a move between sites, and runs it if the user
+ * agrees.
+ */
 final class Consent {
     private static final String YES = DrillOperations.YES.key() + "=on";
     private static final String ISOLATED = DrillOperations.ISOLATED.key() + "=on";
@@ -38,9 +42,15 @@ final class Consent {
                         || (operation.name().equals(DrillOperations.DRILL.name())
                                 && !words.contains(ISOLATED))
                         || operation.name().equals(ReleaseOperations.RELEASE.name())
-                        || (operation.name().equals(BackupOperations.RESTORE.name())
-                                && words.stream().noneMatch(Consent::isTarget));
+                        || operation.name().equals(ReplicaOperations.PROMOTE.name())
+                        || operation.name().equals(ReplicaOperations.FAILBACK.name())
+                        || (isRestore(operation) && words.stream().noneMatch(Consent::isTarget));
         return interrupts && !words.contains(YES) && !words.contains(DRY_RUN);
+    }
+
+    private static boolean isRestore(Operation<?> operation) {
+        return operation.name().equals(BackupOperations.RESTORE.name())
+                || operation.name().equals(ReplicaOperations.RESTORE.name());
     }
 
     private static boolean isTarget(String word) {
@@ -57,9 +67,13 @@ final class Consent {
             return code;
         }
         Request planned =
-                operation.name().equals(BackupOperations.RESTORE.name())
-                        ? withPlannedBackup(request, plan.toString(StandardCharsets.UTF_8))
+                isRestore(operation)
+                        ? withPlannedBackup(
+                                operation, request, plan.toString(StandardCharsets.UTF_8))
                         : request;
+        if (plan.toString(StandardCharsets.UTF_8).startsWith(ReplicaOperations.LOSSLESS_PLAN)) {
+            planned = with(planned, ReplicaOperations.PLANNED.key() + "=on");
+        }
         Optional<String> target = ReleasePlan.targetIn(plan.toString(StandardCharsets.UTF_8));
         if (target.isPresent()) {
             planned = with(planned, ReleaseOperations.TARGET.key() + "=" + target.get());
@@ -74,14 +88,19 @@ final class Consent {
         return new Client(socket).ask(with(planned, YES));
     }
 
-    private static Request withPlannedBackup(Request request, String plan) throws IOException {
+    private static Request withPlannedBackup(Operation<?> operation, Request request, String plan)
+            throws IOException {
         String id =
                 RestorePlan.backupIn(plan)
                         .orElseThrow(
                                 () ->
                                         new IOException(
                                                 "safeadmin runs an older version, which does not name the backup: restart it"));
-        return with(request, BackupOperations.BACKUP.key() + "=" + id);
+        var parameter =
+                operation.equals(BackupOperations.RESTORE)
+                        ? BackupOperations.BACKUP
+                        : ReplicaOperations.POINT;
+        return with(request, parameter.key() + "=" + id);
     }
 
     /** Replaces a word with the same key. */

@@ -30,7 +30,8 @@ class FeaturesTest {
                     "health",
                     "maintenance",
                     "monitoring",
-                    "release");
+                    "release",
+                    "restore");
 
     @Test
     void the_platform_knows_no_feature() {

@@ -56,10 +56,13 @@ class MechanismsTest {
                         // These children outlive the call: modules, services and a reboot.
                         "Launcher",
                         "ChildProcess",
+                        "Receivers",
                         "module.Main",
                         // They exchange messages with the collector while it runs.
                         "Collector",
                         "SupportFeature",
+                        // It streams an archive of any size through tar.
+                        "PointTransfer",
                         // An interrupt must not kill the check or resize of an image.
                         "ImageScript",
                         // Its timeout(1) must survive a cancellation, to end the agent.

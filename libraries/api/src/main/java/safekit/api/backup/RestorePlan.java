@@ -10,13 +10,14 @@ import java.util.regex.Pattern;
  */
 public final class RestorePlan {
     private static final Pattern ID =
-            Pattern.compile("^The ID of that backup is ([0-9a-f]+)\\.$", Pattern.MULTILINE);
+            Pattern.compile(
+                    "^The ID of that (?:backup|recovery point) is (\\S+)\\.$", Pattern.MULTILINE);
 
     private RestorePlan() {}
 
-    public static String describe(BackupList.Backup backup, List<String> directories) {
-        return "This replaces the content of %s on both nodes with the backup of %s, including any files of this node that are not replicated.\nThe ID of that backup is %s."
-                .formatted(String.join(", ", directories), backup.time(), backup.id());
+    public static String describe(String kind, String time, String id, List<String> directories) {
+        return "This replaces the content of %s on both nodes with the %s of %s, including any files of this node that are not replicated.\nThe ID of that %s is %s."
+                .formatted(String.join(", ", directories), kind, time, kind, id);
     }
 
     public static Optional<String> backupIn(String plan) {

@@ -23,6 +23,7 @@ public final class Catalog {
         add(SwitchOperations.SUBJECT);
         add(DrillOperations.SUBJECT);
         add(BackupOperations.SUBJECT);
+        add(ReplicaOperations.SUBJECT);
         add(UpgradeOperations.SUBJECT);
         add(CleanupOperations.SUBJECT);
         add(InitOperations.SUBJECT);

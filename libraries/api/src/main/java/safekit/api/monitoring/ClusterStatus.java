@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.Printer;
 import safekit.api.Printer.Highlight;
 import safekit.api.Result;
+import safekit.api.replica.ReplicaState;
 import safekit.core.base.DisplayState;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.config.module.service.Mode;
@@ -39,6 +40,7 @@ import safekit.core.protocol.bytes.Mismatch;
  * @param virtualIps of this node's modules; null if none has any
  * @param services of the module that was asked for, on a node that runs it; null if unknown
  * @param failover of that module; null if it cannot fail over or has no estimate
+ * @param replicas null if no module has one
  */
 public record ClusterStatus(
         String level,
@@ -51,7 +53,8 @@ public record ClusterStatus(
         @Nullable List<StandbyStart> standbyStarts,
         @Nullable Map<String, List<String>> virtualIps,
         @Nullable ServiceList services,
-        @Nullable FailoverEstimate failover)
+        @Nullable FailoverEstimate failover,
+        @Nullable List<ReplicaState> replicas)
         implements Result {
 
     /**
@@ -225,6 +228,7 @@ public record ClusterStatus(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -240,7 +244,8 @@ public record ClusterStatus(
                 starts.isEmpty() ? null : starts,
                 virtualIps,
                 services,
-                failover);
+                failover,
+                replicas);
     }
 
     public ClusterStatus withApplications(
@@ -258,7 +263,24 @@ public record ClusterStatus(
                 standbyStarts,
                 addresses.isEmpty() ? null : addresses,
                 list,
-                estimate);
+                estimate,
+                replicas);
+    }
+
+    public ClusterStatus withReplicas(List<ReplicaState> states) {
+        return new ClusterStatus(
+                level,
+                exit,
+                node,
+                nodes,
+                modules,
+                matters,
+                drills,
+                standbyStarts,
+                virtualIps,
+                services,
+                failover,
+                states.isEmpty() ? null : states);
     }
 
     private static Module module(Verdict.Line line, List<Member> members) {
@@ -375,6 +397,9 @@ public record ClusterStatus(
         }
         if (failover != null) {
             remarks.add(failover.sentence());
+        }
+        if (replicas != null) {
+            replicas.forEach(each -> remarks.add(each.sentence()));
         }
         if (drills != null) {
             drills.forEach(each -> remarks.add(each.sentence()));

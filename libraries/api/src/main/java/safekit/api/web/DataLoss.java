@@ -66,6 +66,12 @@ public final class DataLoss {
                     Map.entry(
                             "module release",
                             Risk.of("the changes that only the other node has", "force")),
+                    Map.entry(
+                            "replica remove",
+                            Risk.of("the data that only the replica has", "delete", "force")),
+                    Map.entry(
+                            "replica prune",
+                            Risk.of("the files that only those recovery points have")),
                     Map.entry("rfssync external", BACKUP),
                     Map.entry("rfssync -d", BACKUP));
 

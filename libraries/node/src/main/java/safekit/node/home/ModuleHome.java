@@ -81,6 +81,31 @@ public record ModuleHome(Home home, String name) {
         return userVar().resolve("release.incomplete");
     }
 
+    /**
+     * This file exists while the application runs at another site, and says why the module must not
+     * start.
+     */
+    public Path moved() {
+        return userVar().resolve("replica.moved");
+    }
+
+    /** This file names the node that has the module's replica. */
+    public Path replicaNode() {
+        return userVar().resolve("replica.node");
+    }
+
+    /** The active configuration, packed for the replica. */
+    public Path replicaArchive() {
+        return userVar().resolve("replica.safe");
+    }
+
+    /**
+     * This file proves that the other site has everything that the stopped application has written.
+     */
+    public Path flushed() {
+        return userVar().resolve("replica.flushed");
+    }
+
     /** The directory of the extent logs and the fine map. */
     public Path extentLogs() {
         return userVar().resolve("extents");

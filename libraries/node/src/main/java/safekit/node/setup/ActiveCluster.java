@@ -110,4 +110,13 @@ public record ActiveCluster(ClusterConfig config, long id, @Nullable ClusterKey 
                 applied.config(),
                 ModuleKey.of(home, applied.key()));
     }
+
+    /** Fails if the cluster has no key. */
+    public ClusterKey requiredKey() throws IOException {
+        if (key == null) {
+            throw new IOException(
+                    "the cluster has no key: run safekit cluster genkey, then safekit -H '*' -G");
+        }
+        return key;
+    }
 }

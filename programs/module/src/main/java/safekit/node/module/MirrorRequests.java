@@ -19,6 +19,7 @@ import safekit.node.module.replication.DataAnswer;
 import safekit.node.module.replication.DataQuestion;
 import safekit.node.module.replication.Replication;
 import safekit.node.order.BackupWords;
+import safekit.node.order.ReplicaWords;
 
 /** Answers safeadmin's requests that are specific to mirrors: data, backups and failover. */
 final class MirrorRequests {
@@ -55,7 +56,20 @@ final class MirrorRequests {
                                                     .map(Path::toString)
                                                     .collect(Collectors.joining(", "))));
             case BackupWords.STATE -> answer.accept(backupState(Integer.parseInt(word(words, 1))));
+            case ReplicaWords.FEED,
+                    ReplicaWords.OFF,
+                    ReplicaWords.STATUS,
+                    ReplicaWords.FLUSH_AT_STOP ->
+                    answer.accept(replica(words));
             default -> answer.accept(Requests.unknown(words));
+        }
+    }
+
+    private Answer replica(List<String> words) {
+        try {
+            return Answer.ok(replication.replica(words));
+        } catch (IOException e) {
+            return Answer.error(String.valueOf(e.getMessage()));
         }
     }
 

@@ -23,6 +23,8 @@ import safekit.node.admin.platform.supervision.BootStarts;
 import safekit.node.admin.platform.supervision.MembershipPublisher;
 import safekit.node.admin.platform.table.LocalModules;
 import safekit.node.admin.release.ReleaseFeature;
+import safekit.node.admin.replica.ReplicaFeature;
+import safekit.node.admin.restore.RestoreFeature;
 import safekit.node.admin.snmp.SnmpFeature;
 import safekit.node.admin.support.SupportFeature;
 import safekit.node.admin.watchdog.WatchdogFeature;
@@ -76,7 +78,9 @@ final class Features {
                 new NotificationFeature(
                         context.client(), board, store, status::lastKnown, web::consoleUrl));
         var arbiter = daemon.add(new ArbiterFeature(context, board, store));
-        daemon.add(new BackupFeature(context, board, records, store));
+        var restore = daemon.add(new RestoreFeature(context, board, records, store)).restore();
+        daemon.add(new BackupFeature(restore, board, store));
+        daemon.add(new ReplicaFeature(context, board, store, restore, status));
         daemon.add(new InitFeature(context, cluster, arbiter.changes(), config.changes()));
         daemon.add(new SupportFeature(home));
         return web;

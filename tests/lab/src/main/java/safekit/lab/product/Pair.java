@@ -74,11 +74,21 @@ public final class Pair implements AutoCloseable {
      * pair.
      */
     public static Pair open(NotesModule module, Path dist, Lab lab, Await.Progress progress) {
+        return open(module, dist, lab, progress, !module.arbiter().isZero());
+    }
+
+    /** Opens a pair whose cluster has a {@link #third} host, with or without an arbiter. */
+    public static Pair openWithThird(NotesModule module, Lab lab) {
+        return open(module, dist(), lab, (_, _) -> {}, true);
+    }
+
+    private static Pair open(
+            NotesModule module, Path dist, Lab lab, Await.Progress progress, boolean hasThird) {
         var pair = new Pair(lab, progress);
         try {
             pair.node1.install(dist);
             pair.node2.install(older(dist));
-            if (!module.arbiter().isZero()) {
+            if (hasThird) {
                 pair.cluster.add(new Node(lab.host(ARBITER), NotesModule.NAME, progress));
                 pair.arbiter().install(dist);
             }
@@ -134,6 +144,10 @@ public final class Pair implements AutoCloseable {
 
     /** The third host of a pair that was opened with an arbiter. It has no module. */
     public Node arbiter() {
+        return third();
+    }
+
+    public Node third() {
         return cluster.get(2);
     }
 

@@ -7,8 +7,8 @@ import safekit.core.web.SharedState;
 import safekit.core.web.SharedState.Entry;
 
 /**
- * The notification, bucket and backup settings among the shared entries. When nodes that were set
- * up separately meet, only one keeps its web accounts, but both keep their targets.
+ * The notification, bucket, backup and replica settings among the shared entries. When nodes that
+ * were set up separately meet, only one keeps its web accounts, but both keep their targets.
  */
 public final class SharedTargets {
     private static final String PREFIX = "notification/";
@@ -18,6 +18,7 @@ public final class SharedTargets {
     public static final String PASSPHRASE = PREFIX + "passphrase/";
     public static final String BUCKET = "bucket/";
     public static final String BACKUP = "backup/";
+    public static final String REPLICA = "replica/";
 
     private SharedTargets() {}
 
@@ -60,7 +61,10 @@ public final class SharedTargets {
     }
 
     private static boolean isSetting(String key) {
-        return key.startsWith(PREFIX) || key.startsWith(BUCKET) || key.startsWith(BACKUP);
+        return key.startsWith(PREFIX)
+                || key.startsWith(BUCKET)
+                || key.startsWith(BACKUP)
+                || key.startsWith(REPLICA);
     }
 
     /** The targets that a merge at this time has replaced, and that nobody has changed since. */

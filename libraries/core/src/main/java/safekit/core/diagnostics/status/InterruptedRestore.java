@@ -27,7 +27,16 @@ public final class InterruptedRestore {
                 .in(module)
                 .about(INCOMPLETE)
                 .with("state", phrase("restore.incomplete", previousData))
-                .fixedBy("safekit backup restore %s -m %s".formatted(backup, module));
+                .fixedBy(command(backup, module));
+    }
+
+    /**
+     * Repeats the restore of the backup with this ID, or of the recovery point, whose ID is a time.
+     */
+    public static String command(String id, String module) {
+        return "safekit %s %s -m %s"
+                .formatted(
+                        id.contains(":") ? "replica restore --at" : "backup restore", id, module);
     }
 
     /** This node had not begun to replace its files, or had finished. */

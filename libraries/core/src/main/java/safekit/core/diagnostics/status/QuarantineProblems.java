@@ -41,6 +41,7 @@ public final class QuarantineProblems {
                 switch (reason) {
                     case SPLIT_BRAIN -> phrase("quarantine.splitBrain", Problem.REPORTER);
                     case GIVEN_UP -> phrase("quarantine.givenUp", Problem.REPORTER);
+                    case FAILBACK -> phrase("quarantine.failback", Problem.REPORTER);
                     case REPAIR -> phrase("quarantine.repair", Problem.REPORTER);
                     case ADDED_DIRECTORY -> phrase("quarantine.added", Problem.REPORTER);
                     case FIRST_RESYNC -> phrase("quarantine.first", Problem.REPORTER);

@@ -29,6 +29,7 @@ public final class StatusEvaluator {
     private final List<Member> members;
     private final List<Verdict.Line> lines = new ArrayList<>();
     private List<Problem> problems = new ArrayList<>();
+    private List<ReplicaVerdict> replicas = List.of();
 
     private StatusEvaluator(String self, List<Member> members) {
         this.self = self;
@@ -90,11 +91,23 @@ public final class StatusEvaluator {
      * @param others what else is known to be wrong, such as configurations that differ
      */
     public static Verdict of(String self, List<Member> members, Collection<Problem> others) {
+        return of(self, members, others, List.of());
+    }
+
+    /** The same for a cluster with replicas. */
+    public static Verdict of(
+            String self,
+            List<Member> members,
+            Collection<Problem> others,
+            List<ReplicaVerdict> replicas) {
         var evaluator = new StatusEvaluator(self, ResyncPercent.atSecondaries(members));
+        evaluator.replicas = replicas;
         evaluator.nodes();
         evaluator.reportedProblems();
         evaluator.modules();
         evaluator.problems.addAll(others);
+        evaluator.problems = new ArrayList<>(evaluator.problems);
+        replicas.forEach(each -> each.correct(self, evaluator.lines, evaluator.problems));
         return Verdict.of(self, evaluator.members, evaluator.lines, evaluator.problems);
     }
 
@@ -300,12 +313,18 @@ public final class StatusEvaluator {
             }
         }
 
-        // An arbiter never runs the module, whether it is reachable or not.
+        // An arbiter or a replica never runs the module, whether it is reachable or not.
         for (Condition condition : conditions.values()) {
             ProtectionState protection = condition.protection();
             if (protection != null) {
                 unreachable.remove(protection.arbiter());
                 lacking.remove(protection.arbiter());
+            }
+        }
+        for (ReplicaVerdict replica : replicas) {
+            if (replica.plan().module().equals(module)) {
+                unreachable.remove(replica.plan().node());
+                lacking.remove(replica.plan().node());
             }
         }
         List<String> failed =

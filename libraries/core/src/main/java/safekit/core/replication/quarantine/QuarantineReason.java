@@ -6,6 +6,7 @@ public enum QuarantineReason {
     GIVEN_UP("an administrator gave this data up for that of the other server"),
     ADDED_DIRECTORY("the first resync of an added directory replaced the files of this server"),
     REPAIR("the copies differed, and an administrator chose that of the other server"),
+    FAILBACK("a failback replaced the files that this server had when its replica was promoted"),
     FIRST_RESYNC("the first resync replaced the files of this server");
 
     private final String text;

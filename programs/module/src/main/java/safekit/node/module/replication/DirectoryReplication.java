@@ -53,12 +53,14 @@ public final class DirectoryReplication implements Replication {
     private final Supplier<GenerationRecord> generation;
     private final Journal journal;
     private final String module;
+    private final ModuleHome home;
     private final Path differences;
     private final QuarantineRequests quarantines;
     private final ReplicatedDirectories served;
     private final DiskProbe probe;
     private final Images images;
     private @Nullable ReplicationEngine engine;
+    private @Nullable ReplicaRequests replica;
     private final FuseOptions options;
     private final int directories;
     private volatile Rfs rfs;
@@ -84,7 +86,8 @@ public final class DirectoryReplication implements Replication {
         this.journal = journal;
         rfs = setup.config().replication();
         settings = RfsSettings.settings(setup, rfs, incarnation);
-        module = setup.home().name();
+        home = setup.home();
+        module = home.name();
         differences = ProblemFile.differences(setup.home()).file();
         options = RfsSettings.options(rfs);
         directories = rfs.directories().size();
@@ -114,6 +117,12 @@ public final class DirectoryReplication implements Replication {
                         event -> raise(events, event),
                         BootClock::nanos,
                         new ResyncLog());
+        replica = new ReplicaRequests(home, engine.replica());
+    }
+
+    @Override
+    public String replica(List<String> words) throws IOException {
+        return Objects.requireNonNull(replica).answer(words);
     }
 
     private void raise(Events events, Event event) {
@@ -380,6 +389,7 @@ public final class DirectoryReplication implements Replication {
     @Override
     public void mount() throws IOException {
         Objects.requireNonNull(events).recovered();
+        Objects.requireNonNull(replica).beforeMount();
         served.mount(
                 module,
                 index -> images.guard(index, engine().sink(index)),
@@ -406,6 +416,9 @@ public final class DirectoryReplication implements Replication {
     public void unmount() throws IOException {
         unmountImages();
         served.unmount(() -> probe.pending().isPresent());
+        if (replica != null) {
+            replica.afterUnmount(generation.get().guarded());
+        }
         if (!generation.get().guarded()) {
             for (int i = 0; i < directories; i++) {
                 boolean _ = WriteProtection.lift(served.path(i));

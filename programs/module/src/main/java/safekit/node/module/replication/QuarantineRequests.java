@@ -1,16 +1,10 @@
 package safekit.node.module.replication;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.ha.generation.OverwritePlan;
-import safekit.core.protocol.bytes.Bytes;
-import safekit.core.replication.quarantine.ManifestLine;
 import safekit.core.replication.quarantine.QuarantineReason;
 import safekit.node.module.report.Journal;
 import safekit.replication.quarantine.QuarantineRequest;
@@ -52,13 +46,7 @@ record QuarantineRequests(Quarantines all, List<Path> directories, Journal journ
 
     private QuarantineRequest request(
             long own, long other, boolean byFile, QuarantineReason reason) {
-        String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-        var heading = new ManifestLine.Heading(now, own, other, byFile, reason.text());
-        var roots = new ArrayList<ManifestLine.Root>();
-        for (Path directory : directories) {
-            byte[] path = directory.toString().getBytes(StandardCharsets.UTF_8);
-            roots.add(new ManifestLine.Root(roots.size(), Bytes.copyOf(path)));
-        }
-        return new QuarantineRequest(all, heading, roots, line -> journal.write(line, 0));
+        return QuarantineRequest.of(
+                all, own, other, byFile, reason, directories, line -> journal.write(line, 0));
     }
 }

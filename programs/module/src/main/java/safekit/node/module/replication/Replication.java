@@ -91,6 +91,11 @@ public interface Replication extends AutoCloseable {
     /** Keeps the files of this secondary unchanged for a backup, or fails with the reason. */
     FrozenFiles freeze(ModuleHome module, long limit, long reader) throws IOException;
 
+    /** Answers one of the {@code ReplicaWords}. Any thread may call it. */
+    default String replica(List<String> words) throws IOException {
+        throw new IOException("the module replicates nothing");
+    }
+
     /** Writes the caches of the images, for as long as that is {@code wanted}. */
     default void syncImages(BooleanSupplier wanted) throws IOException {}
 

@@ -23,14 +23,14 @@ import safekit.core.config.module.replication.Rfs;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
 import safekit.core.replication.backup.RepositoryState;
-import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.operation.BucketArguments;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.operation.Json;
-import safekit.node.admin.platform.proxy.Records;
 import safekit.node.admin.platform.store.SharedEntries;
+import safekit.node.admin.restore.Mirrors;
+import safekit.node.admin.restore.Restore;
 import safekit.node.bucket.Bucket;
 import safekit.node.bucket.BucketAccess;
 import safekit.node.home.ModuleHome;
@@ -48,22 +48,21 @@ public final class BackupFeature implements Feature {
     private final Mirrors mirrors;
     private final BackupStore store;
     private final ScheduledBackups scheduled;
-    private final RestoreMarks restores;
+    private final Restore restores;
 
-    public BackupFeature(
-            DaemonContext context, ProblemBoard board, Records records, SharedEntries entries) {
+    public BackupFeature(Restore restores, ProblemBoard board, SharedEntries entries) {
         this.board = board;
-        mirrors = new Mirrors(context, records);
+        mirrors = restores.mirrors();
         store = new BackupStore(entries);
         scheduled = new ScheduledBackups(mirrors, store);
 
-        restores = new RestoreMarks(mirrors, store);
+        this.restores = restores;
     }
 
     @Override
     public void register(Handlers handlers) {
         var freeze = new FreezeHandlers(mirrors);
-        var restore = new Restore(mirrors, store, restores, handlers);
+        var restore = new RestoreHandlers(restores, store);
         handlers.add(BackupOperations.BEGIN, freeze::begin);
         handlers.addAction(BackupOperations.END, freeze::end);
         handlers.addAction(BackupOperations.SET, this::set);
@@ -76,14 +75,8 @@ public final class BackupFeature implements Feature {
     }
 
     @Override
-    public void recover() {
-        restores.releaseUnchanged();
-    }
-
-    @Override
     public void start() {
         board.addSource("the backups", scheduled);
-        board.addSource("the restores", restores);
     }
 
     private synchronized void set(Call call) throws IOException, CommandFailed {

@@ -81,15 +81,6 @@ record BackupStore(SharedEntries entries) {
         entries.put(key(module, "repository"), Json.write(state));
     }
 
-    /** The node whose restore has stopped the module, and has not started it again. */
-    @Nullable String restoringNode(String module) {
-        return entries.get(key(module, "restoring"));
-    }
-
-    void recordRestoringNode(String module, @Nullable String node) throws IOException {
-        entries.put(key(module, "restoring"), node);
-    }
-
     private static String key(String module, String name) {
         return SharedTargets.BACKUP + module + "/" + name;
     }

@@ -16,6 +16,7 @@ import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.config.archive.History;
+import safekit.node.admin.restore.Programs;
 import safekit.node.home.ModuleHome;
 
 /** Adds a backup to a module's repository, verifies the repository and removes old backups. */

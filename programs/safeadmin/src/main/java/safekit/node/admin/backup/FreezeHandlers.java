@@ -13,6 +13,7 @@ import safekit.api.catalog.MaintenanceOperations;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.linux.concurrent.Poll;
 import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.restore.Mirrors;
 import safekit.node.order.BackupWords;
 
 /**

@@ -24,6 +24,7 @@ import safekit.core.replication.backup.DataSize;
 import safekit.linux.file.FileTree;
 import safekit.linux.process.Program;
 import safekit.node.admin.platform.operation.Json;
+import safekit.node.admin.restore.Programs;
 import safekit.node.bucket.BucketAccess;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;

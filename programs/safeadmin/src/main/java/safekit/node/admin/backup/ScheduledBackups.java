@@ -29,6 +29,8 @@ import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.link.NodeSession;
 import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.restore.Mirrors;
+import safekit.node.admin.restore.RestoreFiles;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;

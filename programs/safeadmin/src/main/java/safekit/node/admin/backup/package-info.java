@@ -1,7 +1,7 @@
 /**
  * Backups of a mirror. {@link FreezeHandlers} serves {@code backup run}, on which {@link
- * ScheduledBackups} builds with {@link BackupWriter}. {@link Restore} brings a backup back. Both
- * use {@link Restic}.
+ * ScheduledBackups} builds with {@link BackupWriter}. {@link RestoreHandlers} brings a backup back.
+ * Both use {@link Restic}.
  */
 @NullMarked
 package safekit.node.admin.backup;

@@ -61,6 +61,14 @@ public record ResyncHandlers(DaemonContext context, Records records) {
         whileStopped(module, () -> change(module, PolicyTransitions::opened));
     }
 
+    /**
+     * Marks the data as incomplete, so that only {@code primforce} or a resync makes it usable
+     * again.
+     */
+    public void beginOverwrite(ModuleHome module) throws IOException, CommandFailed {
+        whileStopped(module, () -> change(module, known -> known.logInvalid().receiving()));
+    }
+
     private void close(Call call) throws IOException, CommandFailed {
         ModuleHome module = replicating(call);
         whileStopped(module, () -> Files.deleteIfExists(module.opened()));

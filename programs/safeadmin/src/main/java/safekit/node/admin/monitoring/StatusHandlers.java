@@ -29,6 +29,7 @@ import safekit.core.diagnostics.problem.Severity;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
 import safekit.core.diagnostics.status.MemberText;
+import safekit.core.diagnostics.status.ReplicaVerdict;
 import safekit.core.diagnostics.status.StatusEvaluator;
 import safekit.core.diagnostics.status.Verdict;
 import safekit.core.ha.farm.MemberTable;
@@ -60,6 +61,7 @@ public final class StatusHandlers {
     private final LocalModules local;
     private final CurrentMembers current;
     private final List<Detail> details = new ArrayList<>();
+    private ReplicaList replicas = List::of;
     private volatile Deadline nextDating = Deadline.after(DATING_INTERVAL);
 
     /** The open problems, with the time since which each has been seen. Guarded by this. */
@@ -75,6 +77,15 @@ public final class StatusHandlers {
         this.board = board;
         this.local = local;
         current = new CurrentMembers(context.client());
+    }
+
+    /** Gives the replicas of the cluster. */
+    public interface ReplicaList {
+        List<ReplicaVerdict> read() throws IOException;
+    }
+
+    public void setReplicas(ReplicaList list) {
+        replicas = list;
     }
 
     public void addDetail(Detail detail) {
@@ -276,7 +287,7 @@ public final class StatusHandlers {
         }
         List<Problem> problems = unconfiguredModules(applied.ownNode());
         context.nodes().differences(known).forEach(each -> problems.add(each.toProblem()));
-        return date(StatusEvaluator.of(applied.ownNode(), members, problems));
+        return date(StatusEvaluator.of(applied.ownNode(), members, problems, replicas.read()));
     }
 
     private static List<Member.ConfiguredModule> modulesOf(MemberTable table) {

@@ -60,10 +60,14 @@ public record ModuleDelivery(DaemonContext context) {
         return run(nodes, module, call, maySkip, () -> {});
     }
 
-    /** All nodes of the cluster except the module's arbiter, which is what {@code "*"} means. */
+    /**
+     * All nodes of the cluster except the module's arbiter and replica, which is what {@code "*"}
+     * means.
+     */
     public List<String> allNodes(String module, Call call) throws IOException, CommandFailed {
         var nodes = new ArrayList<>(context.cluster().required().config().nodes());
         Arbiter arbiter = ProtectionCheck.arbiter(edited(module, call));
+        nodes.remove(context.modules().replicaNode(module));
         if (arbiter != null && nodes.size() > 2) {
             nodes.remove(arbiter.name());
         }

@@ -74,13 +74,17 @@ public record NodeForwarder(NodeClient client) implements Dispatcher.Forwarder {
         return several.run(nodes, call.request(forwarded), format, answer);
     }
 
-    /** For a command about one module, {@code "*"} omits its arbiter, which does not have it. */
+    /**
+     * For a command about one module, {@code "*"} omits its arbiter and its replica, which do not
+     * have it.
+     */
     private List<String> nodes(Call call, Cluster cluster) throws IOException, CommandFailed {
         String named = call.get(Common.NODES);
         var nodes = new ArrayList<>(NodeNames.parse(named, cluster.config()));
         String module = call.arguments().moduleName();
         var modules = new Modules(client.home());
         if (named.strip().equals("*") && modules.configured().contains(module)) {
+            nodes.remove(modules.replicaNode(module));
             ModuleConfig config = modules.readable(module);
             Heart heart = config == null ? null : config.heart();
             Arbiter arbiter = heart == null ? null : heart.arbiter();

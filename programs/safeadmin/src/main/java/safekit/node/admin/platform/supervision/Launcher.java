@@ -27,9 +27,17 @@ public interface Launcher {
      * code is not compiled for speed; that spares a quarter of its start.
      */
     static Launcher java() {
-        List<String> words = words();
-        List<String> small = new ArrayList<>(words);
+        String main = "safekit.node.module.Main";
+        List<String> fast = replicatingJava(main);
+        List<String> small = words(main);
         small.add(1, "-XX:TieredStopAtLevel=1");
+        return (module, arguments) ->
+                command(replicates(module) ? fast : small).launch(module, arguments);
+    }
+
+    /** The command that runs a main class which sends or receives a replication stream. */
+    static List<String> replicatingJava(String main) {
+        List<String> words = words(main);
         // AES-GCM is 40 times as fast once it is fully compiled. A resync makes few but long
         // calls, which would reach the usual thresholds only after hundreds of megabytes.
         for (String type : List.of("GaloisCounterMode", "GCTR", "GHASH", "CounterMode")) {
@@ -40,8 +48,7 @@ public interface Launcher {
                             + "::*,0.01");
         }
         words.add(1, "-XX:CompileCommand=quiet");
-        return (module, arguments) ->
-                command(replicates(module) ? words : small).launch(module, arguments);
+        return words;
     }
 
     private static boolean replicates(ModuleHome module) {
@@ -52,7 +59,7 @@ public interface Launcher {
         }
     }
 
-    private static List<String> words() {
+    private static List<String> words(String main) {
         var words = new ArrayList<String>();
         words.add(ProcessHandle.current().info().command().orElse("java"));
         words.addAll(
@@ -86,12 +93,7 @@ public interface Launcher {
             words.add("-XX:SharedArchiveFile=" + archive);
             words.addAll(List.of("-Xlog:aot*=off", "-Xlog:cds*=off"));
         }
-        words.addAll(
-                List.of(
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-cp",
-                        classPath,
-                        "safekit.node.module.Main"));
+        words.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-cp", classPath, main));
         return words;
     }
 

@@ -10,6 +10,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.diagnostics.message.Message;
+import safekit.core.diagnostics.status.InterruptedRestore;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.core.replication.volume.WrongVolume;
@@ -55,16 +56,19 @@ final class StartConditions {
             return "it is being released. If that was interrupted, finish it with safekit module release -m "
                     + module.name();
         }
+        if (Files.exists(module.moved())) {
+            return Files.readString(module.moved()).strip();
+        }
         boolean restoring = Files.exists(module.restoring());
         List<String> lines = restoring ? Files.readAllLines(module.restoring()) : List.of();
         // A full resync from a primary replaces the incomplete files.
         boolean resyncs =
                 lines.size() > 1 && command.command() == Command.second && command.fullsync();
         if (restoring && !resyncs) {
-            return "the restore of a backup has not finished. If it was interrupted, repeat it with safekit backup restore %s -m %s. To go back instead, %sdelete %s"
+            return "the restore of a backup has not finished. If it was interrupted, repeat it with %s. To go back instead, %sdelete %s"
                     .formatted(
-                            lines.isEmpty() ? "ID" : lines.getFirst(),
-                            module.name(),
+                            InterruptedRestore.command(
+                                    lines.isEmpty() ? "ID" : lines.getFirst(), module.name()),
                             lines.size() < 2
                                     ? ""
                                     : "put the files from %s in place and ".formatted(lines.get(1)),

@@ -1,4 +1,4 @@
-package safekit.node.admin.backup;
+package safekit.node.admin.restore;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
+import safekit.core.diagnostics.notification.SharedTargets;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.InterruptedRestore;
 import safekit.linux.file.DurableFile;
+import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
@@ -28,7 +30,7 @@ final class RestoreMarks implements ProblemBoard.Source {
     private static final System.Logger LOG = System.getLogger(RestoreMarks.class.getName());
 
     private final Mirrors mirrors;
-    private final BackupStore store;
+    private final SharedEntries store;
 
     /** Guarded by this. */
     private final Set<String> inProgress = new HashSet<>();
@@ -40,7 +42,7 @@ final class RestoreMarks implements ProblemBoard.Source {
      */
     record Replacement(String backup, Path kept) {}
 
-    RestoreMarks(Mirrors mirrors, BackupStore store) {
+    RestoreMarks(Mirrors mirrors, SharedEntries store) {
         this.mirrors = mirrors;
         this.store = store;
     }
@@ -89,17 +91,21 @@ final class RestoreMarks implements ProblemBoard.Source {
 
     /** The other node must know it before the stop, in case this one loses power. */
     void markRestartPending(String module) throws IOException, CommandFailed {
-        store.recordRestoringNode(module, mirrors.ownNode());
-        Map<String, String> _ =
-                store.entries().exchangeWithAll(); // A node that is down catches up.
+        store.put(key(module), mirrors.ownNode());
+        Map<String, String> _ = store.exchangeWithAll(); // A node that is down catches up.
     }
 
     boolean isRestartPending(String module) throws CommandFailed {
-        return mirrors.ownNode().equals(store.restoringNode(module));
+        return mirrors.ownNode().equals(store.get(key(module)));
     }
 
     void started(String module) throws IOException {
-        store.recordRestoringNode(module, null);
+        store.put(key(module), null);
+    }
+
+    /** The entry names the node whose restore has stopped the module. */
+    private static String key(String module) {
+        return SharedTargets.BACKUP + module + "/restoring";
     }
 
     private Path file(String module) {
@@ -121,7 +127,7 @@ final class RestoreMarks implements ProblemBoard.Source {
     /** Also removes the marks that an administrator has made obsolete by starting the module. */
     private List<Problem> inspect(String module, String ownNode) throws IOException {
         Replacement replacement = replacement(module);
-        String node = store.restoringNode(module);
+        String node = store.get(key(module));
         if (replacement == null && node == null) {
             return List.of();
         }

@@ -1,4 +1,4 @@
-package safekit.node.admin.backup;
+package safekit.node.admin.restore;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,18 +11,18 @@ import safekit.linux.process.Program;
 import safekit.node.local.Reporter;
 
 /** Runs programs for a call, and ends them if its job is cancelled. */
-record Programs(Path directory, Map<String, String> environment, Reporter reporter) {
-    static final Duration UNLIMITED = Duration.ofDays(365);
+public record Programs(Path directory, Map<String, String> environment, Reporter reporter) {
+    public static final Duration UNLIMITED = Duration.ofDays(365);
 
     private static final Duration GRACE = Duration.ofSeconds(5);
     private static final int MAX_OUTPUT_BYTES = 4 << 20;
     private static final int MAX_QUOTED_CHARS = 1000;
 
     /** What a successful program has written to its standard output and its error output. */
-    record Output(String text, String warnings) {}
+    public record Output(String text, String warnings) {}
 
     /** Fails with the end of the error output. */
-    Output run(String name, Duration timeout, List<String> command)
+    public Output run(String name, Duration timeout, List<String> command)
             throws IOException, CommandFailed {
         return run(name, timeout, command, () -> true);
     }
@@ -30,7 +30,7 @@ record Programs(Path directory, Map<String, String> environment, Reporter report
     /**
      * @param watch ends the program by failing
      */
-    Output run(
+    public Output run(
             String name, Duration timeout, List<String> command, Program.Watch<CommandFailed> watch)
             throws IOException, CommandFailed {
         Program.Result result =
@@ -58,7 +58,7 @@ record Programs(Path directory, Map<String, String> environment, Reporter report
     }
 
     /** The end of a program's messages, for an error message. */
-    static String oneLine(String messages) {
+    public static String oneLine(String messages) {
         String line = messages.strip().replaceAll("\\s*\\R\\s*", "; ");
         return line.substring(Math.max(0, line.length() - MAX_QUOTED_CHARS));
     }

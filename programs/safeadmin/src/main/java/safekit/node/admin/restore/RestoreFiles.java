@@ -1,4 +1,4 @@
-package safekit.node.admin.backup;
+package safekit.node.admin.restore;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,13 +14,13 @@ import safekit.linux.mount.WriteProtection;
 import safekit.node.admin.platform.operation.Call;
 
 /** Works on the files of the call's module, with the script {@code backup-restore}. */
-record RestoreFiles(Mirrors mirrors, Call call) {
+public record RestoreFiles(Mirrors mirrors, Call call) {
     /** Where a backup is downloaded without {@code --work}. */
-    Path defaultWorkParent() throws IOException, CommandFailed {
+    public Path defaultWorkParent() throws IOException, CommandFailed {
         return FileTree.parent(Path.of(directories().getFirst()));
     }
 
-    Path workParent() throws IOException, CommandFailed {
+    public Path workParent() throws IOException, CommandFailed {
         Path parent =
                 call.has(BackupOperations.WORK)
                         ? call.path(BackupOperations.WORK)
@@ -33,7 +33,7 @@ record RestoreFiles(Mirrors mirrors, Call call) {
         return parent.toRealPath();
     }
 
-    DataSize size() throws IOException, CommandFailed {
+    public DataSize size() throws IOException, CommandFailed {
         String[] bytes = run("size", Path.of("/"), directories()).split(" ", -1);
         return new DataSize(Long.parseLong(bytes[0]), Long.parseLong(bytes[1]));
     }

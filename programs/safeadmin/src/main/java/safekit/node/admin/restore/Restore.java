@@ -1,21 +1,14 @@
-package safekit.node.admin.backup;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
+package safekit.node.admin.restore;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Problem.Code;
-import safekit.api.backup.BackupList;
 import safekit.api.backup.RestorePlan;
 import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.ControlOperations;
@@ -27,41 +20,37 @@ import safekit.core.base.ModuleState;
 import safekit.core.config.module.replication.Image;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.status.Condition;
-import safekit.linux.concurrent.Deadline;
 import safekit.linux.file.FileTree;
 import safekit.linux.process.OpenPaths;
 import safekit.linux.process.ProcessEntry;
-import safekit.linux.process.Program;
 import safekit.node.admin.data.ResyncHandlers;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 
-/**
- * Restores a backup into a directory, into its module, or into a scratch directory for a drill.
- * Thread-safe.
- */
-final class Restore {
+/** Restores a backup or a recovery point into a directory or into its module. Thread-safe. */
+public final class Restore {
     private final Mirrors mirrors;
-    private final BackupStore store;
     private final RestoreMarks marks;
     private final Handlers handlers;
 
     /** The modules with a restore in any stage, including its download. */
     private final Set<String> restoring = ConcurrentHashMap.newKeySet();
 
-    Restore(Mirrors mirrors, BackupStore store, RestoreMarks marks, Handlers handlers) {
+    Restore(Mirrors mirrors, RestoreMarks marks, Handlers handlers) {
         this.mirrors = mirrors;
-        this.store = store;
         this.marks = marks;
         this.handlers = handlers;
     }
 
-    void restore(Call call) throws IOException, CommandFailed {
-        Restic restic = restic(call);
-        Snapshot snapshot = restic.find(call.get(BackupOperations.BACKUP).strip());
+    public Mirrors mirrors() {
+        return mirrors;
+    }
+
+    /** The call has the options of {@code backup restore}. */
+    public void restore(RestoreSource source, Call call) throws IOException, CommandFailed {
         if (call.has(BackupOperations.TARGET)) {
             call.warnIgnored("with --to", BackupOperations.WORK);
-            toDirectory(restic, snapshot, call);
+            toDirectory(source, call);
             return;
         }
         String module = call.module();
@@ -73,7 +62,12 @@ final class Restore {
                     .advise("choose another volume with --work");
         }
         if (call.has(Common.DRY_RUN)) {
-            call.step(RestorePlan.describe(snapshot.describe(), mirrors.directories(module)));
+            call.step(
+                    RestorePlan.describe(
+                            source.kind(),
+                            source.time(),
+                            source.id(),
+                            mirrors.directories(module)));
             RestoreMarks.Replacement earlier = marks.replacement(module);
             call.step(
                     earlier == null
@@ -93,7 +87,7 @@ final class Restore {
                     .advise("%s shows its job", "safekit job list");
         } else {
             try {
-                intoModule(restic, snapshot, parent, call);
+                intoModule(source, parent, call);
             } finally {
                 marks.setInProgress(module, false);
                 restoring.remove(module);
@@ -109,33 +103,36 @@ final class Restore {
                 : "the volume of %s cannot store the files' %s".formatted(directory, lost);
     }
 
-    private void warnOfLoss(Path directory, Call call) throws IOException, CommandFailed {
-        String loss = loss(directory, call);
+    public void warnOfLoss(Path directory, Call call) throws IOException, CommandFailed {
+        // A replica has no configuration to compare with.
+        String loss =
+                mirrors.context().modules().isConfigured(call.module())
+                        ? loss(directory, call)
+                        : "";
         if (!loss.isEmpty()) {
             call.warnWithLabel(loss + ", so this copy will lack them");
         }
     }
 
-    private void toDirectory(Restic restic, Snapshot snapshot, Call call)
-            throws IOException, CommandFailed {
+    private void toDirectory(RestoreSource source, Call call) throws IOException, CommandFailed {
         Path target = call.path(BackupOperations.TARGET);
-        String time = snapshot.describe().time();
+        String name = source.kind() + " of " + source.time();
         String[] entries = target.toFile().list();
         if (Files.exists(target) && (entries == null || entries.length > 0)) {
             throw new CommandFailed(Code.CONFLICT, target + " exists and is not an empty directory")
                     .advise("name a new directory with --to");
         }
         if (call.has(Common.DRY_RUN)) {
-            call.step("This restores the backup of %s to %s.".formatted(time, target));
+            call.step("This restores the %s to %s.".formatted(name, target));
             return;
         }
         if (entries == null) {
             files(call).removeDefaultAcl(Files.createDirectories(target));
         }
         warnOfLoss(target, call);
-        restic.restore(snapshot, target);
+        source.download(target);
         files(call).punchHoles(target);
-        call.step("Restored the backup of %s to %s".formatted(time, target));
+        call.step("Restored the %s to %s".formatted(name, target));
     }
 
     /** Returns whether the application runs here, or did until an interrupted restore. */
@@ -176,7 +173,7 @@ final class Restore {
      * On a new machine, the application's package has usually started it. It would damage the
      * restored files.
      */
-    private void requireUnused(String module) throws IOException, CommandFailed {
+    public void requireUnused(String module) throws IOException, CommandFailed {
         for (String directory : mirrors.directories(module)) {
             for (ProcessEntry process : OpenPaths.users(Path.of(directory))) {
                 if (process.id() != ProcessHandle.current().pid()) {
@@ -192,7 +189,7 @@ final class Restore {
         }
     }
 
-    private void intoModule(Restic restic, Snapshot snapshot, Path parent, Call call)
+    private void intoModule(RestoreSource source, Path parent, Call call)
             throws IOException, CommandFailed {
         String module = call.module();
         String prefix = "safekit-restore-" + module + "-";
@@ -200,19 +197,18 @@ final class Restore {
         Path work = Files.createTempDirectory(parent, prefix);
         boolean runs;
         try {
-            download(restic, snapshot, Files.createDirectory(work.resolve("restored")), call);
+            download(source, Files.createDirectory(work.resolve("restored")), call);
             runs = requirePrimaryOrStopped(call);
         } catch (IOException | CommandFailed unchanged) {
             FileTree.delete(work);
             throw unchanged;
         }
         marks.setInProgress(module, true);
-        BackupList.Backup backup = snapshot.describe();
-        Path kept = keep(work, backup, runs, call);
+        Path kept = keep(work, source, runs, call);
         replace(work, kept, call);
         call.step(
-                "Restored the backup of %s. The previous data is in %s: delete it when you no longer need it"
-                        .formatted(backup.time(), kept));
+                "Restored the %s of %s. The previous data is in %s: delete it when you no longer need it"
+                        .formatted(source.kind(), source.time(), kept));
         if (!runs) {
             call.step(
                     "Start the module on this node first, because the other one does not have this data:\n  safekit prim -m %1$s\n  safekit -H %2$s second -m %1$s"
@@ -230,14 +226,14 @@ final class Restore {
      * Stops the module, and returns where its data is kept. After an interrupted restore, that is
      * the earlier copy.
      */
-    private Path keep(Path work, BackupList.Backup backup, boolean runs, Call call)
+    private Path keep(Path work, RestoreSource source, boolean runs, Call call)
             throws IOException, CommandFailed {
         String module = call.module();
         RestoreMarks.Replacement earlier = marks.replacement(module);
         Path kept = earlier == null ? work.resolve("replaced") : earlier.kept();
         try {
             if (earlier == null) {
-                marks.blockStart(module, backup.id());
+                marks.blockStart(module, source.id());
             }
             if (runs) {
                 marks.markRestartPending(module);
@@ -250,7 +246,7 @@ final class Restore {
             if (earlier == null) {
                 files(call).keep(work);
             }
-            marks.beginReplacement(module, new RestoreMarks.Replacement(backup.id(), kept));
+            marks.beginReplacement(module, new RestoreMarks.Replacement(source.id(), kept));
             return kept;
         } catch (IOException | CommandFailed unchanged) {
             if (earlier == null) {
@@ -290,45 +286,11 @@ final class Restore {
         }
     }
 
-    void drill(Call call) throws IOException, CommandFailed {
-        Restic restic = restic(call);
-        Snapshot backup = restic.find(call.get(BackupOperations.BACKUP).strip());
-        Path parent = files(call).workParent();
-        warnOfLoss(parent, call);
-        Path scratch = Files.createTempDirectory(parent, "safekit-drill-" + call.module() + "-");
-        try {
-            download(restic, backup, scratch, call);
-            if (call.has(BackupOperations.CHECK)) {
-                // The check may run the application as its own user. The files have their original
-                // permissions.
-                Files.setPosixFilePermissions(
-                        scratch, PosixFilePermissions.fromString("rwxr-xr-x"));
-                Duration timeout =
-                        Duration.ofSeconds(store.required(call.module()).plan().seconds());
-                List<String> check = List.of("sh", "-c", call.get(BackupOperations.CHECK));
-                var output = new Programs(scratch, Map.of(), call).run("the check", timeout, check);
-                call.scriptOutput(output.text().getBytes(UTF_8));
-            }
-        } finally {
-            removeScratch(scratch, call);
-        }
-        call.step("The backup of %s has passed the drill".formatted(backup.describe().time()));
-    }
-
-    /** The check may have left something mounted there. */
-    private static void removeScratch(Path scratch, Call call) throws IOException {
-        Program removal = Program.of("rm", "-rf", "--one-file-system", scratch.toString());
-        if (!removal.run(Deadline.UNLIMITED).succeeded()) {
-            call.warnWithLabel(scratch + " could not be removed. Is something mounted there?");
-        }
-    }
-
-    private void download(Restic restic, Snapshot snapshot, Path target, Call call)
+    public void download(RestoreSource source, Path target, Call call)
             throws IOException, CommandFailed {
-        BackupList.Backup backup = snapshot.describe();
-        call.step("Downloading backup %s to %s".formatted(backup.id(), target));
+        call.step("Downloading %s %s to %s".formatted(source.kind(), source.id(), target));
         files(call).removeDefaultAcl(target);
-        restic.restore(snapshot, target);
+        source.download(target);
         files(call).punchHoles(target);
         for (ReplicatedDirectory each : mirrors.replication(call.module()).directories()) {
             Path directory = Path.of(each.directory()).toRealPath();
@@ -338,9 +300,10 @@ final class Restore {
                     || Files.exists(copy.resolve(Image.FILE)) != each.hasImage()) {
                 throw new CommandFailed(
                                 Code.CONFLICT,
-                                "backup %s does not contain %s as %s"
+                                "%s %s does not contain %s as %s"
                                         .formatted(
-                                                backup.id(),
+                                                source.kind(),
+                                                source.id(),
                                                 directory,
                                                 each.hasImage() ? "an image" : "plain files"))
                         .advise("restore it with --to, and copy the files that you need");
@@ -350,10 +313,6 @@ final class Restore {
 
     private RestoreFiles files(Call call) {
         return new RestoreFiles(mirrors, call);
-    }
-
-    private Restic restic(Call call) throws IOException, CommandFailed {
-        return new Restic(mirrors.home(call.module()), store.required(call.module()), call);
     }
 
     private void invoke(Operation<?> operation, Call call) throws IOException, CommandFailed {

@@ -1,4 +1,4 @@
-package safekit.node.admin.backup;
+package safekit.node.admin.restore;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,13 +19,13 @@ import safekit.node.home.ModuleHome;
 import safekit.node.setup.PairFile;
 
 /** What the backup commands need to know about a module and its nodes. */
-record Mirrors(DaemonContext context, Records records) {
-    ModuleHome home(String module) throws IOException, CommandFailed {
+public record Mirrors(DaemonContext context, Records records) {
+    public ModuleHome home(String module) throws IOException, CommandFailed {
         return context.modules().requiredActive(module);
     }
 
     /** Symbolic links are resolved, because a backup program would store only the link. */
-    List<String> directories(String module) throws IOException, CommandFailed {
+    public List<String> directories(String module) throws IOException, CommandFailed {
         var directories = new ArrayList<String>();
         for (ReplicatedDirectory each : replication(module).directories()) {
             directories.add(Path.of(each.directory()).toRealPath().toString());
@@ -33,7 +33,7 @@ record Mirrors(DaemonContext context, Records records) {
         return directories;
     }
 
-    Rfs replication(String module) throws IOException, CommandFailed {
+    public Rfs replication(String module) throws IOException, CommandFailed {
         ModuleConfig config = context.modules().active(home(module).name());
         if (config == null || config.directories().isEmpty()) {
             throw new CommandFailed(
@@ -42,15 +42,15 @@ record Mirrors(DaemonContext context, Records records) {
         return config.replication();
     }
 
-    DisplayState state(String module) throws IOException {
+    public DisplayState state(String module) throws IOException {
         return context.states().of(module);
     }
 
-    static boolean isSecondary(DisplayState state) {
+    public static boolean isSecondary(DisplayState state) {
         return state.state() == ModuleState.SECOND && state.isReady();
     }
 
-    void requireSecondary(String module) throws IOException, CommandFailed {
+    public void requireSecondary(String module) throws IOException, CommandFailed {
         DisplayState state = state(module);
         if (!isSecondary(state)) {
             var refusal =
@@ -64,11 +64,11 @@ record Mirrors(DaemonContext context, Records records) {
         }
     }
 
-    String ownNode() throws CommandFailed {
+    public String ownNode() throws CommandFailed {
         return context.cluster().required().ownNode();
     }
 
-    String peer(String module) throws IOException, CommandFailed {
+    public String peer(String module) throws IOException, CommandFailed {
         String own = ownNode();
         return PairFile.read(home(module)).nodes().stream()
                 .filter(node -> !node.equals(own))
@@ -81,7 +81,7 @@ record Mirrors(DaemonContext context, Records records) {
     }
 
     /** Runs an operation for the call's module on the other node, and returns its output. */
-    String askPeer(Operation<?> operation, Call call) throws IOException, CommandFailed {
+    public String askPeer(Operation<?> operation, Call call) throws IOException, CommandFailed {
         var request = call.request(operation.forModule(call.module()));
         return context.client().sessions(call).call(peer(call.module()), request).strip();
     }

@@ -1,0 +1,77 @@
+package safekit.api.replica;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import safekit.api.Printer;
+import safekit.api.Result;
+import safekit.core.replication.replica.FeedStatus;
+import safekit.core.replication.replica.ReplicaPlan;
+
+/**
+ * The state of a module's replica.
+ *
+ * @param state {@code idle} (no node runs the application), {@code connecting}, {@code comparing}
+ *     (all files), {@code catching_up}, {@code streaming}, {@code promoted} or {@code unknown}
+ * @param ageSeconds of the newest recovery point that the primary knows; null if it knows none
+ * @param percent the progress of a catch-up; null if unknown
+ * @param error why the last attempt has failed, while the state is {@code connecting}
+ */
+public record ReplicaState(
+        String module,
+        String node,
+        String state,
+        @Nullable Long ageSeconds,
+        @Nullable Integer percent,
+        @Nullable String error)
+        implements Result {
+    public static ReplicaState of(ReplicaPlan plan, FeedStatus feed, long nowMillis) {
+        return new ReplicaState(
+                plan.module(),
+                plan.node(),
+                feed.phase().name().toLowerCase(Locale.ROOT),
+                feed.pointMillis() == 0 ? null : Math.max(0, nowMillis - feed.pointMillis()) / 1000,
+                feed.percent() < 0 ? null : feed.percent(),
+                feed.phase() != FeedStatus.Phase.CONNECTING || feed.error().isEmpty()
+                        ? null
+                        : feed.error());
+    }
+
+    public static ReplicaState of(ReplicaPlan plan, String state) {
+        return new ReplicaState(plan.module(), plan.node(), state, null, null, null);
+    }
+
+    public String sentence() {
+        String words =
+                switch (state) {
+                    case "streaming" -> "is receiving";
+                    case "connecting" -> "is not connected" + (error == null ? "" : ": " + error);
+                    case "comparing" -> "is comparing and copying all files";
+                    case "catching_up" -> "is catching up";
+                    case "promoted" -> "is promoted";
+                    case "idle" -> "has no primary to receive from";
+                    default -> "is in an unknown state";
+                };
+        return "%s: the replica on %s %s%s.%s"
+                .formatted(
+                        module,
+                        node,
+                        words,
+                        percent == null ? "" : " (" + percent + "%)",
+                        ageSeconds == null
+                                ? ""
+                                : " Its newest recovery point is %s old."
+                                        .formatted(age(ageSeconds)));
+    }
+
+    public static String age(long seconds) {
+        if (seconds < 120) {
+            return seconds + " s";
+        }
+        return seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h";
+    }
+
+    @Override
+    public void print(Printer out) {
+        out.line(sentence());
+    }
+}

@@ -1,0 +1,162 @@
+package safekit.core.diagnostics.status;
+
+import static safekit.core.diagnostics.problem.Text.phrase;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import safekit.core.diagnostics.problem.Fix;
+import safekit.core.diagnostics.problem.Problem;
+import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.core.diagnostics.problem.Severity;
+import safekit.core.diagnostics.problem.Text;
+import safekit.core.replication.replica.FeedStatus;
+import safekit.core.replication.replica.Promotion;
+import safekit.core.replication.replica.ReplicaPlan;
+
+/**
+ * What status says about a module's replica. The states of modules alone would mislead: a replica
+ * has no module, and after its promotion the pair is stopped for a reason.
+ *
+ * @param promotion null while the pair runs the application
+ */
+public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
+    /** A shorter interruption, which is usual on a long link, is no problem. */
+    public static final Duration MAX_LAG = Duration.ofMinutes(1);
+
+    /**
+     * Besides failures of the application, these are the problems that make sense for a mirror
+     * without a second node.
+     */
+    private static final Pattern SITE_PROBLEMS =
+            Pattern.compile(
+                    "(APPLICATION|IMAGE|MAINTENANCE|BYPASS)\\w*|START_BLOCKED|MODULE_NOT_RESPONDING|RECENT_RESTARTS|REPAIR");
+
+    /**
+     * @param servingSinceMillis when this node began to feed the replica
+     */
+    public static Optional<Problem> lag(
+            ReplicaPlan plan, FeedStatus feed, long servingSinceMillis, long nowMillis) {
+        long since = feed.pointMillis() == 0 ? servingSinceMillis : feed.pointMillis();
+        if (feed.phase() == FeedStatus.Phase.IDLE || nowMillis - since <= MAX_LAG.toMillis()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                ProblemCode.REPLICA_LAGGING
+                        .problem()
+                        .in(plan.module())
+                        .about(plan.node())
+                        .with("time", Instant.ofEpochSecond(since / 1000).toString())
+                        .with("reason", reason(feed))
+                        .fixedBy("safekit replica list -m " + plan.module()));
+    }
+
+    private static Text reason(FeedStatus feed) {
+        FeedStatus.Congestion rates = feed.congestion();
+        if (rates != null && rates.available() > 0) {
+            return phrase("replica.congested", rates.needed(), rates.available());
+        }
+        return switch (feed.phase()) {
+            case IDLE, CONNECTING -> phrase("replica.error", feed.error());
+            case COMPARING, CATCHING_UP -> phrase("replica.catchingUp");
+            case STREAMING -> phrase("replica.slow");
+        };
+    }
+
+    void correct(String self, List<Verdict.Line> lines, List<Problem> problems) {
+        problems.removeIf(each -> each.code() == ProblemCode.NO_MODULE && self.equals(plan.node()));
+        if (promotion != null) {
+            correctMoved(promotion, lines, problems);
+            return;
+        }
+        // It exists only during a drill or the beginning of a promotion.
+        lines.removeIf(line -> line.module().equals(plan.siteModule()));
+        problems.removeIf(each -> each.module().equals(plan.siteModule()));
+        if (self.equals(plan.node())
+                && lines.stream().noneMatch(line -> line.module().equals(plan.module()))) {
+            problems.add(
+                    ProblemCode.REPLICA_WITHOUT_PAIR
+                            .on(self)
+                            .in(plan.module())
+                            .fixedBy(fix("promote").when("when.siteLost")));
+        }
+        boolean isMissed =
+                lines.stream().anyMatch(line -> !line.known())
+                        || problems.stream()
+                                .anyMatch(
+                                        each ->
+                                                each.code().is(ProblemCode.Trait.PEER)
+                                                        && each.subject()
+                                                                .item()
+                                                                .equals(plan.node()));
+        if (!isMissed) {
+            problems.removeIf(
+                    each ->
+                            each.code() == ProblemCode.NODE_UNREACHABLE
+                                    && each.node().equals(plan.node()));
+        }
+    }
+
+    private void correctMoved(Promotion moved, List<Verdict.Line> lines, List<Problem> problems) {
+        String active = moved.isReturned() ? plan.module() : plan.siteModule();
+        problems.removeIf(
+                each ->
+                        List.of(plan.module(), plan.siteModule()).contains(each.module())
+                                && !isRelevant(each, active));
+        lines.replaceAll(
+                line -> {
+                    if (!line.module().equals(plan.module())
+                            && !line.module().equals(plan.siteModule())) {
+                        return line;
+                    }
+                    String data =
+                            line.module().equals(active)
+                                    ? "on " + moved.owner() + " only"
+                                    : "moved to " + active;
+                    return new Verdict.Line(
+                            line.module(),
+                            line.mode(),
+                            line.serving(),
+                            true,
+                            data,
+                            false,
+                            null,
+                            null);
+                });
+        boolean isDown =
+                lines.stream()
+                        .anyMatch(line -> line.module().equals(active) && line.serving().isEmpty());
+        if (isDown || moved.isReturned()) {
+            problems.add(
+                    ProblemCode.REPLICA_MOVE_INTERRUPTED
+                            .problem()
+                            .in(plan.module())
+                            .about(moved.owner())
+                            .with(isDown ? Severity.CRITICAL : Severity.WARNING)
+                            .fixedBy(fix(moved.isReturned() ? "failback" : "promote")));
+        } else {
+            problems.add(
+                    ProblemCode.REPLICA_PROMOTED
+                            .on(plan.node())
+                            .in(plan.module())
+                            .about(active)
+                            .fixedBy(fix("failback").when("when.pairBack")));
+        }
+    }
+
+    private static boolean isRelevant(Problem problem, String activeModule) {
+        ProblemCode code = problem.code();
+        return code == ProblemCode.REPLICA_FAILS
+                || code == ProblemCode.QUARANTINE
+                || (problem.module().equals(activeModule)
+                        && (code.is(ProblemCode.Trait.CAUSE)
+                                || SITE_PROBLEMS.matcher(code.name()).matches()));
+    }
+
+    private Fix fix(String verb) {
+        return Fix.on(plan.node(), "safekit replica %s -m %s".formatted(verb, plan.module()));
+    }
+}

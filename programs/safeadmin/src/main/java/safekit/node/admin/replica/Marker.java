@@ -1,0 +1,36 @@
+package safekit.node.admin.replica;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import safekit.linux.file.DurableFile;
+
+/** A small file that mirrors a shared record for the platform, which does not know replicas. */
+record Marker(Path file) {
+    @Nullable String read() throws IOException {
+        try {
+            return Files.readString(file).strip();
+        } catch (NoSuchFileException none) {
+            return null;
+        }
+    }
+
+    /**
+     * @param text null deletes the file
+     * @return whether that has changed it
+     */
+    boolean set(@Nullable String text) throws IOException {
+        if (Objects.equals(read(), text)) {
+            return false;
+        }
+        if (text == null) {
+            Files.deleteIfExists(file);
+        } else {
+            DurableFile.write(file, text + "\n");
+        }
+        return true;
+    }
+}

@@ -1,0 +1,154 @@
+package safekit.node.admin.replica;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import safekit.api.Arguments;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Problem.Code;
+import safekit.api.Result;
+import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.MonitoringOperations;
+import safekit.api.monitoring.NodeStatus;
+import safekit.core.config.cluster.Lan;
+import safekit.core.config.cluster.Node;
+import safekit.core.config.module.network.ModulePorts;
+import safekit.core.diagnostics.status.Condition;
+import safekit.core.diagnostics.status.MemberText;
+import safekit.core.protocol.wire.ClusterKey;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.link.NodeClient;
+import safekit.node.admin.platform.link.NodeSession;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.setup.ActiveCluster;
+import safekit.node.socket.HostNames;
+
+/** Reaches the nodes of both sites. They use the lan that has all nodes. */
+record Nodes(DaemonContext context) {
+    static final Duration QUERY_TIMEOUT = Duration.ofSeconds(15);
+
+    String own() throws CommandFailed {
+        return context.cluster().required().ownNode();
+    }
+
+    Lan lan() throws CommandFailed {
+        return context.cluster().required().config().commandLan();
+    }
+
+    private Node node(String name) throws CommandFailed {
+        Node node = lan().node(name);
+        if (node == null) {
+            throw new CommandFailed(Code.NOT_FOUND, "the cluster has no node '%s'".formatted(name))
+                    .advise("to add a server, run %s on it", "safekit cluster invite");
+        }
+        return node;
+    }
+
+    String address(String name) throws IOException, CommandFailed {
+        return HostNames.address(node(name).address()).getHostAddress();
+    }
+
+    String localAddress() throws IOException, CommandFailed {
+        return HostNames.address(node(own()).ownAddress()).getHostAddress();
+    }
+
+    int keyId() throws IOException, CommandFailed {
+        byte[] key = context.cluster().required().key().bytes();
+        return (key == null ? ActiveCluster.read(context.home()).requiredKey() : ClusterKey.of(key))
+                .id();
+    }
+
+    /**
+     * The module's replication port on a node that has it. A new server may have given it another
+     * id.
+     */
+    int port(String node, String module) throws IOException, CommandFailed {
+        return context.nodes().tables().stream()
+                .filter(table -> table.confinfo().node().equals(node))
+                .flatMap(table -> table.modules().stream())
+                .filter(each -> each.name().equals(module))
+                .map(each -> ModulePorts.replication(each.id()))
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new CommandFailed(
+                                        Code.NOT_FOUND,
+                                        "%s is not configured on %s".formatted(module, node)));
+    }
+
+    /** The module's condition on each reachable node that has it. */
+    Map<String, Condition> conditions(String module) throws CommandFailed {
+        List<String> names = context.cluster().required().config().nodes();
+        List<NodeStatus> answers =
+                context.client()
+                        .askAll(
+                                names,
+                                MonitoringOperations.STATUS_NODE.arguments(),
+                                NodeClient::request,
+                                QUERY_TIMEOUT,
+                                (_, _) -> new NodeStatus(List.of()))
+                        .get();
+        var conditions = new LinkedHashMap<String, Condition>();
+        for (int i = 0; i < names.size(); i++) {
+            String node = names.get(i);
+            MemberText.parse(node, answers.get(i).lines())
+                    .condition(module)
+                    .ifPresent(each -> conditions.put(node, each));
+        }
+        return conditions;
+    }
+
+    <R extends Record & Result> R ask(String node, Arguments<R> query, Duration timeout)
+            throws IOException, CommandFailed {
+        return context.client().ask(node, query, NodeClient::request, NodeClient.after(timeout));
+    }
+
+    /** Runs a step that must not end when the administrator's connection does. */
+    void run(String node, Arguments<?> step) throws IOException, CommandFailed {
+        try {
+            String _ =
+                    context.client()
+                            .askText(
+                                    node,
+                                    NodeClient.request(step),
+                                    new CompletableFuture<Boolean>());
+        } catch (CommandFailed failed) {
+            throw new CommandFailed(failed.problem().code(), node + ": " + failed.sentence());
+        }
+    }
+
+    void stop(String node, String module) throws IOException, CommandFailed {
+        run(node, ControlOperations.STOP.forModule(module));
+        run(node, ControlOperations.WAITSTOP.forModule(module));
+    }
+
+    /** Runs the call on another node, with its output. */
+    void forward(String node, Call call) throws IOException, CommandFailed {
+        try (NodeSession session = context.client().sessions(call).open(node)) {
+            var error = new StringBuilder();
+            Arguments<?> plain =
+                    call.arguments()
+                            .with(Common.OUTPUT, null)
+                            .with(Common.DETACH, null)
+                            .with(Common.TERMINAL, null);
+            int code =
+                    session.ask(
+                            call.request(plain),
+                            output -> {
+                                if (output.text().startsWith("Error: ")) {
+                                    error.append(output.text().substring("Error: ".length()));
+                                } else {
+                                    NodeSession.relay(call).accept(output);
+                                }
+                            });
+            if (code != 0) {
+                throw new CommandFailed(Code.FAILED, node + ": " + error.toString().strip())
+                        .withExitCode(code);
+            }
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package safekit.node.admin.replica;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.ReplicaOperations;
+import safekit.api.replica.ReplicaState;
+import safekit.core.diagnostics.status.Condition;
+import safekit.core.replication.replica.Promotion;
+import safekit.core.replication.replica.RecoveryPoint;
+import safekit.core.replication.replica.ReplicaPlan;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.replica.store.PointStore;
+import safekit.node.admin.replica.store.StoreVolume;
+import safekit.node.admin.restore.Restore;
+
+/** {@code replica promote}, on the replica. Repeating it completes one that was interrupted. */
+record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restores) {
+    void run(ReplicaPlan plan, Call call) throws IOException, CommandFailed {
+        String module = plan.module();
+        Map<String, Condition> pair = nodes.conditions(module);
+        if (!pair.isEmpty()) {
+            replicas.exchange(pair.keySet().iterator().next());
+        }
+        Promotion earlier = replicas.promotion(module);
+        PointStore store = StoreVolume.of(plan).open();
+        List<String> primaries =
+                pair.keySet().stream()
+                        .filter(node -> pair.get(node).state().state().serves())
+                        .toList();
+        String summary =
+                earlier != null
+                        ? planResumption(earlier, pair, call)
+                        : primaries.isEmpty()
+                                ? planLoss(PointChoice.in(store, call), pair.keySet(), call)
+                                : planMove(primaries, call);
+        if (!Consent.isGiven(
+                call,
+                summary,
+                "The application runs on %s as the module %s. Clients must use %s."
+                        .formatted(plan.node(), plan.siteModule(), address(plan)))) {
+            return;
+        }
+        keeper.reconcile(plan);
+        var site = new SiteModule(nodes, plan);
+        if (!site.isConfigured()) {
+            prepare(site, store, call);
+        }
+        if (earlier == null && !primaries.isEmpty()) {
+            call.step("Stopping %s on the pair".formatted(module));
+            nodes.run(primaries.getFirst(), ReplicaOperations.HAND_OVER.forModule(module));
+            replicas.exchange(primaries.getFirst());
+        }
+        keeper.stopReceiving(module);
+        if (earlier == null ? primaries.isEmpty() : earlier.isReturned()) {
+            replicas.setPromotion(
+                    module,
+                    new Promotion(
+                            plan,
+                            System.currentTimeMillis(),
+                            PointChoice.in(store, call).time(),
+                            false,
+                            "",
+                            false));
+        }
+        String time = Objects.requireNonNull(replicas.promotion(module)).point();
+        List<RecoveryPoint> points = store.points();
+        store.promote(
+                points.stream()
+                        .filter(each -> each.time().equals(time))
+                        .findFirst()
+                        .orElse(points.getFirst()));
+        keeper.updateStartBlock(plan);
+        call.step("Starting %s on %s".formatted(site.name(), plan.node()));
+        site.start();
+        call.step(
+                "The application runs on %s. Direct its clients to %s.\nTo return to the pair later: safekit replica failback -m %s"
+                        .formatted(plan.node(), address(plan), module));
+    }
+
+    /** Whatever can fail here does so before the pair is stopped. */
+    private void prepare(SiteModule site, PointStore store, Call call)
+            throws IOException, CommandFailed {
+        try (PointStore.Pin pin = store.pin(PointChoice.in(store, call))) {
+            site.install(pin.tree(), call);
+        }
+        try {
+            site.configure(call);
+        } catch (CommandFailed failed) {
+            throw new CommandFailed(
+                            Code.FAILED,
+                            "%s cannot be configured, so nothing was promoted"
+                                    .formatted(site.name()))
+                    .because(failed.sentence())
+                    .advise(
+                            "\nFix the cause, or edit the files in "
+                                    + site.home().current().toString().replace("%", "%%")
+                                    + ", and run %s again",
+                            "safekit replica promote -m " + call.module());
+        }
+        restores.requireUnused(site.name());
+    }
+
+    private String planMove(List<String> primaries, Call call) throws IOException, CommandFailed {
+        String module = call.module();
+        CommandFailed.require(
+                !call.has(ReplicaOperations.AT),
+                "%s is running, so --at would discard data: use safekit replica restore, which keeps it"
+                        .formatted(module));
+        ReplicaState state =
+                nodes.ask(
+                        primaries.getFirst(),
+                        ReplicaOperations.STATE.forModule(module),
+                        Nodes.QUERY_TIMEOUT);
+        if (primaries.size() > 1 || !state.state().equals("streaming")) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "%s runs on %s, and the replica is not up to date"
+                                    .formatted(module, String.join(" and ", primaries)))
+                    .because(state.sentence())
+                    .advise(
+                            "wait for it or, to accept the loss, first run %s",
+                            "safekit module stop -m " + module);
+        }
+        return ReplicaOperations.LOSSLESS_PLAN
+                + "\n%s is stopped on both its nodes, and %s sends its last changes."
+                        .formatted(module, primaries.getFirst());
+    }
+
+    private static String planLoss(RecoveryPoint point, Set<String> reachable, Call call)
+            throws CommandFailed {
+        String module = call.module();
+        if (call.has(ReplicaOperations.PLANNED)) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "no reachable node runs %s, so a promotion could lose data"
+                                    .formatted(module))
+                    .advise("%s shows how much", "safekit replica promote --dry-run -m " + module);
+        }
+        String age =
+                ReplicaState.age(
+                        Math.max(0, System.currentTimeMillis() - point.epochMillis()) / 1000);
+        return "The data is that of %s, which is %s old. Later changes will be missing.\n"
+                        .formatted(point.time(), age)
+                + (reachable.isEmpty()
+                        ? "Neither node of %s is reachable. If only the link has failed, it keeps running there until the link is back: make sure that no client uses it."
+                                .formatted(module)
+                        : "%s is not running on %s. If you can start it there, the promotion will lose nothing."
+                                .formatted(module, String.join(" or ", reachable)));
+    }
+
+    private static String planResumption(Promotion earlier, Map<String, Condition> pair, Call call)
+            throws CommandFailed {
+        CommandFailed.require(
+                !call.has(ReplicaOperations.AT),
+                "the replica is promoted already, so --at would discard data");
+        if (!earlier.isReturned()) {
+            return "The replica is promoted already, and keeps its data.";
+        }
+        Condition receiver = pair.get(earlier.receiver());
+        if (call.has(ReplicaOperations.PLANNED)
+                || (receiver != null && receiver.state().state().serves())) {
+            throw new CommandFailed(
+                            Code.CONFLICT, "the application has returned to " + earlier.receiver())
+                    .advise(
+                            "complete that with %s",
+                            "safekit replica failback -m " + call.module());
+        }
+        return "This undoes the failback to %1$s. Any changes that %1$s has made since will be missing."
+                .formatted(earlier.receiver());
+    }
+
+    private String address(ReplicaPlan plan) throws IOException, CommandFailed {
+        return plan.addresses().isEmpty()
+                ? nodes.address(plan.node())
+                : String.join(", ", plan.addresses());
+    }
+}

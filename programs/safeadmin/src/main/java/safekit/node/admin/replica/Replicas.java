@@ -1,0 +1,96 @@
+package safekit.node.admin.replica;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.core.diagnostics.notification.SharedTargets;
+import safekit.core.diagnostics.status.ReplicaVerdict;
+import safekit.core.replication.replica.Promotion;
+import safekit.core.replication.replica.ReplicaPlan;
+import safekit.node.admin.platform.operation.Json;
+import safekit.node.admin.platform.store.SharedEntries;
+
+/** The settings and promotions of replicas, among the entries that all nodes share. */
+record Replicas(SharedEntries entries) {
+    /** None while the entries are unreadable, which status reports. */
+    List<ReplicaVerdict> all() throws IOException {
+        var all = new ArrayList<ReplicaVerdict>();
+        Set<String> keys = entries.isReadable() ? entries.all().keySet() : Set.of();
+        for (String module :
+                keys.stream()
+                        .filter(key -> key.startsWith(SharedTargets.REPLICA))
+                        .map(key -> key.split("/", -1)[1])
+                        .distinct()
+                        .toList()) {
+            ReplicaPlan plan = find(module);
+            if (plan != null) {
+                all.add(new ReplicaVerdict(plan, promotion(module)));
+            }
+        }
+        return all;
+    }
+
+    /** A promotion overrides whatever the pair has changed before it learned of it. */
+    @Nullable ReplicaPlan find(String module) throws IOException {
+        Promotion promotion = promotion(module);
+        return promotion != null ? promotion.plan() : read(ReplicaPlan.class, module, "plan");
+    }
+
+    ReplicaPlan required(String module) throws IOException, CommandFailed {
+        ReplicaPlan plan = find(module);
+        if (plan == null) {
+            throw new CommandFailed(Code.NOT_FOUND, module + " has no replica")
+                    .advise("see %s", "safekit help replica add");
+        }
+        return plan;
+    }
+
+    @Nullable Promotion promotion(String module) throws IOException {
+        return read(Promotion.class, module, "promotion");
+    }
+
+    void requireNotPromoted(String module) throws IOException, CommandFailed {
+        Promotion promotion = promotion(module);
+        if (promotion != null) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "the replica of %s on %s is promoted"
+                                    .formatted(module, promotion.plan().node()))
+                    .advise("first run %s", "safekit replica failback -m " + module);
+        }
+    }
+
+    void setPlan(String module, @Nullable ReplicaPlan plan) throws IOException {
+        entries.put(key(module, "plan"), plan == null ? null : Json.write(plan));
+    }
+
+    void setPromotion(String module, @Nullable Promotion promotion) throws IOException {
+        entries.put(key(module, "promotion"), promotion == null ? null : Json.write(promotion));
+    }
+
+    /**
+     * Exchanges the entries with all nodes, and fails unless this one is among those that were
+     * reached.
+     */
+    void exchange(String node) throws IOException, CommandFailed {
+        String failure = entries.exchangeWithAll().get(node);
+        if (failure != null) {
+            throw new CommandFailed(Code.UNREACHABLE, node + " cannot be reached").because(failure);
+        }
+    }
+
+    /** Fails while the entries are unreadable, because a promotion must never seem to be over. */
+    private <T extends Record> @Nullable T read(Class<T> type, String module, String name)
+            throws IOException {
+        String json = entries.all().get(key(module, name));
+        return json == null ? null : Json.read(type, json);
+    }
+
+    private static String key(String module, String name) {
+        return SharedTargets.REPLICA + module + "/" + name;
+    }
+}

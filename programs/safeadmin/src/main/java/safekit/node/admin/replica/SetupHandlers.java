@@ -1,0 +1,351 @@
+package safekit.node.admin.replica;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Parameter;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.ReplicaOperations;
+import safekit.api.replica.ReplicaStore;
+import safekit.core.config.IpAddress;
+import safekit.core.config.module.Macro;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.address.LocalAddress;
+import safekit.core.protocol.local.Refusal;
+import safekit.core.replication.replica.FeedStatus;
+import safekit.core.replication.replica.RecoveryPoint;
+import safekit.core.replication.replica.ReplicaPlan;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.file.FileTree;
+import safekit.linux.file.VolumeSpace;
+import safekit.linux.process.Program;
+import safekit.linux.sys.Accounts;
+import safekit.node.admin.platform.module.FreedDirectories;
+import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.operation.Json;
+import safekit.node.admin.replica.store.PointStore;
+import safekit.node.admin.replica.store.StoreVolume;
+import safekit.node.admin.replica.store.Tool;
+import safekit.node.admin.restore.Mirrors;
+import safekit.node.admin.restore.RestoreFiles;
+import safekit.node.home.ModuleHome;
+import safekit.node.setup.ActiveConfig;
+
+/** Adds, changes and removes a replica, and manages its store. */
+record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mirrors) {
+    private static final Duration PREPARE_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
+
+    /**
+     * What the future replica checks.
+     *
+     * @param owners of the replicated directories, as {@code uid:name}
+     */
+    public record Preparation(ReplicaPlan plan, List<String> owners) {}
+
+    void register(Handlers handlers) {
+        handlers.addAction(ReplicaOperations.ADD, this::add);
+        handlers.add(ReplicaOperations.PREPARE, this::prepare);
+        handlers.addAction(ReplicaOperations.REMOVE, this::remove);
+        handlers.addAction(ReplicaOperations.DISCARD, this::discard);
+        handlers.add(ReplicaOperations.POINTS, call -> describe(replicas.required(call.module())));
+    }
+
+    private void add(Call call) throws IOException, CommandFailed {
+        ModuleHome module = nodes.context().configured(call);
+        ModuleConfig config = ActiveConfig.read(module);
+        CommandFailed.require(
+                !config.directories().isEmpty() && SiteModule.planOf(module) == null,
+                "only a mirror with replicated directories can have a replica");
+        replicas.requireNotPromoted(module.name());
+        ReplicaPlan before = replicas.find(module.name());
+        ReplicaPlan wanted = planned(before, module, call);
+        check(wanted, module, config);
+        new SiteModule(nodes, wanted)
+                .derive(
+                        Files.readAllBytes(module.userConf().resolve("userconfig.xml")),
+                        call.environment());
+        var feed = new Feed(nodes, module);
+        feed.packConfiguration();
+        ReplicaStore store = prepareThere(wanted, config, call);
+        ReplicaPlan plan = wanted.in(FileTree.parent(Path.of(store.path())).toString());
+        long data = before == null ? new RestoreFiles(mirrors, call).size().allocated() : 0;
+        if (2 * data > store.totalBytes()) {
+            call.warnWithLabel(
+                    "the store has %d MiB for %d MiB of data and its history. Enlarge its volume, or repeat the command with --size"
+                            .formatted(store.totalBytes() >> 20, data >> 20));
+        }
+        replicas.setPlan(module.name(), plan);
+        replicas.entries().distribute(call);
+        call.step(
+                "%s keeps the replica of %s in %s, which has %d MiB"
+                        .formatted(
+                                plan.node(),
+                                plan.module(),
+                                store.path(),
+                                store.totalBytes() >> 20));
+        if (nodes.context().states().of(plan.module()).isReady()) {
+            feed.sendTo(plan.node(), plan.port(), plan);
+        }
+        if (!Poll.until(
+                CONNECT_TIMEOUT,
+                Duration.ofMillis(200),
+                () -> feed.status().phase() != FeedStatus.Phase.CONNECTING)) {
+            call.warnWithLabel("the replica is not receiving yet: " + feed.status().error());
+        }
+        call.step("Follow it with: safekit replica list -m " + plan.module());
+    }
+
+    private ReplicaPlan planned(@Nullable ReplicaPlan before, ModuleHome module, Call call)
+            throws IOException, CommandFailed {
+        String node = call.get(ReplicaOperations.NODE).strip();
+        int id = nodes.context().modules().id(module);
+        ReplicaPlan old =
+                before != null
+                        ? before
+                        : new ReplicaPlan(
+                                module.name(),
+                                id,
+                                node,
+                                "",
+                                true,
+                                0,
+                                ReplicaPlan.DEFAULT_KEEP_HOURS,
+                                List.of(),
+                                List.of());
+        String directory =
+                Path.of(given(call, ReplicaOperations.STORE, old.directory()).strip())
+                        .normalize()
+                        .toString();
+        CommandFailed.require(
+                directory.isEmpty() || directory.startsWith("/"), "--store needs an absolute path");
+        if (before != null && !(node.equals(old.node()) && directory.equals(old.directory()))) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "%s has its replica in %s on %s"
+                                    .formatted(module.name(), old.directory(), old.node()))
+                    .advise(
+                            "to move it, first run %s",
+                            "safekit replica remove -m " + module.name());
+        }
+        return new ReplicaPlan(
+                module.name(),
+                id,
+                node,
+                directory,
+                given(call, ReplicaOperations.COMPRESSION, old.compression() ? "on" : "off")
+                        .equals("on"),
+                given(call, ReplicaOperations.BANDWIDTH, old.megabits()),
+                given(call, ReplicaOperations.KEEP_HOURS, old.keepHours()),
+                listed(call, ReplicaOperations.ADDRESSES, old.addresses()),
+                listed(call, ReplicaOperations.MACROS, old.macros()));
+    }
+
+    private static <T> T given(Call call, Parameter<T> parameter, T stored) {
+        return call.has(parameter) ? call.get(parameter) : stored;
+    }
+
+    private static List<String> listed(
+            Call call, Parameter<List<String>> parameter, List<String> stored) {
+        return given(call, parameter, stored).stream()
+                .map(String::strip)
+                .filter(each -> !each.equals("none"))
+                .toList();
+    }
+
+    private void check(ReplicaPlan plan, ModuleHome module, ModuleConfig config)
+            throws IOException, CommandFailed {
+        CommandFailed.require(
+                !nodes.context().nodes().of(module).contains(plan.node()),
+                "%s is a node of %s itself, and a replica needs a third one"
+                        .formatted(plan.node(), plan.module()));
+        CommandFailed.require(
+                Modules.isName(plan.siteModule()),
+                "the name %s, which a promotion would use, is too long"
+                        .formatted(plan.siteModule()));
+        CommandFailed.require(plan.megabits() >= 0, "--bandwidth must not be negative");
+        CommandFailed.require(
+                plan.keepHours() >= 1 && plan.keepHours() <= ReplicaPlan.MAX_KEEP_HOURS,
+                "--keep-hours must be between 1 and " + ReplicaPlan.MAX_KEEP_HOURS);
+        int count = config.virtualAddresses().size();
+        CommandFailed.require(
+                plan.addresses().isEmpty() || plan.addresses().size() == count,
+                "give one --address for each virtual IP address of %s, which has %d, or --address none"
+                        .formatted(plan.module(), count));
+        for (String address : plan.addresses()) {
+            CommandFailed.require(
+                    IpAddress.parse(address) != null,
+                    "'%s' is not an IP address".formatted(address));
+        }
+        List<String> names = config.macros().stream().map(Macro::name).toList();
+        for (String macro : plan.macros()) {
+            CommandFailed.require(
+                    names.stream().anyMatch(name -> macro.startsWith(name + "=")),
+                    "--set needs NAME=VALUE with a macro of %s: %s"
+                            .formatted(plan.module(), String.join(", ", names)));
+        }
+        CommandFailed.require(
+                FreedDirectories.of(config).stream()
+                        .noneMatch(Path.of(plan.directory())::startsWith),
+                "--store must be outside the replicated directories");
+    }
+
+    private ReplicaStore prepareThere(ReplicaPlan plan, ModuleConfig config, Call call)
+            throws IOException, CommandFailed {
+        var owners = new ArrayList<String>();
+        for (Path directory : FreedDirectories.of(config)) {
+            int uid = (Integer) Files.getAttribute(directory, "unix:uid");
+            owners.add(uid + ":" + Accounts.user(uid));
+        }
+        var request =
+                ReplicaOperations.PREPARE
+                        .arguments()
+                        .with(ReplicaOperations.VALUE, Json.write(new Preparation(plan, owners)))
+                        .with(ReplicaOperations.SIZE, call.find(ReplicaOperations.SIZE));
+        try {
+            return nodes.ask(plan.node(), request, PREPARE_TIMEOUT);
+        } catch (CommandFailed failed) {
+            throw new CommandFailed(failed.problem().code(), plan.node() + " cannot be the replica")
+                    .because(
+                            Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())
+                                    ? "its version of SafeKit is too old, see safekit upgrade plan"
+                                    : failed.sentence());
+        }
+    }
+
+    private ReplicaStore prepare(Call call) throws IOException, CommandFailed {
+        Preparation wanted = Json.read(Preparation.class, call.get(ReplicaOperations.VALUE));
+        ReplicaPlan plan =
+                wanted.plan.directory().isEmpty()
+                        ? wanted.plan.in(nodes.context().home().var() + "-replicas")
+                        : wanted.plan;
+        Integer size = call.find(ReplicaOperations.SIZE);
+        CommandFailed.require(size == null || size >= 1, "--size must be at least 1");
+        new SiteModule(nodes, plan).requireFreeName();
+        for (String address : plan.addresses()) {
+            requireLocalNetwork(Objects.requireNonNull(IpAddress.parse(address)));
+        }
+        for (String owner : wanted.owners) {
+            requireSameUid(owner.split(":", 2)[1], owner.split(":", 2)[0]);
+        }
+        site.exclusively(plan.module(), () -> StoreVolume.of(plan).prepare(size));
+        return describe(plan);
+    }
+
+    private static void requireLocalNetwork(IpAddress address) throws IOException, CommandFailed {
+        List<LocalAddress> own =
+                ActiveConfig.ownAddresses().stream()
+                        .filter(each -> each.address().isSix() == address.isSix())
+                        .toList();
+        CommandFailed.require(
+                own.stream().noneMatch(each -> each.address().equals(address)),
+                address + " is its own address, which clients use without --address");
+        CommandFailed.require(
+                own.stream()
+                        .anyMatch(
+                                each ->
+                                        each.address()
+                                                .network(each.prefixLength())
+                                                .equals(address.network(each.prefixLength()))),
+                address + " is in none of its networks");
+    }
+
+    /**
+     * A missing account is no obstacle, because a node without the application can still keep its
+     * data.
+     */
+    private static void requireSameUid(String name, String uid) throws IOException, CommandFailed {
+        Program.Result here = Program.of("id", "-u", "--", name).run(Nodes.QUERY_TIMEOUT);
+        if (!name.isEmpty() && here.succeeded() && !here.output().strip().equals(uid)) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "%s has the uid %s there, but %s in the data"
+                                    .formatted(name, here.output().strip(), uid))
+                    .advise(
+                            "see \"Making uids and gids equal\" in the manual's page on the health check");
+        }
+    }
+
+    private static ReplicaStore describe(ReplicaPlan plan) throws IOException {
+        PointStore store = StoreVolume.of(plan).open();
+        VolumeSpace space = VolumeSpace.of(store.root());
+        return new ReplicaStore(
+                store.root().toString(),
+                space.totalBytes(),
+                space.freeBytes(),
+                store.points().stream().map(RecoveryPoint::time).toList());
+    }
+
+    private void remove(Call call) throws IOException, CommandFailed {
+        String module = call.module();
+        Map<String, String> unreachable = replicas.entries().exchangeWithAll();
+        ReplicaPlan plan = replicas.find(module);
+        if (plan == null) {
+            call.step(nodes.context().installed(call).name() + " has no replica");
+            return;
+        }
+        boolean isLost = unreachable.containsKey(plan.node());
+        if (!(isLost && call.has(ReplicaOperations.FORCE))) {
+            replicas.requireNotPromoted(module);
+        }
+        boolean deletes = call.has(ReplicaOperations.DELETE);
+        if (deletes && isLost) {
+            throw new CommandFailed(Code.UNREACHABLE, plan.node() + " cannot be reached")
+                    .advise("without --delete, the command leaves its recovery points there");
+        }
+        replicas.setPlan(module, null);
+        if (isLost && call.has(ReplicaOperations.FORCE)) {
+            replicas.setPromotion(module, null);
+        }
+        replicas.entries().distribute(call);
+        if (deletes) {
+            nodes.run(
+                    plan.node(),
+                    ReplicaOperations.DISCARD
+                            .arguments()
+                            .with(ReplicaOperations.VALUE, Json.write(plan)));
+        }
+        call.step(
+                "%s no longer has a replica. Its recovery points %s %s on %s"
+                        .formatted(
+                                module,
+                                deletes ? "were deleted from" : "stay in",
+                                plan.directory(),
+                                plan.node()));
+    }
+
+    private void discard(Call call) throws IOException, CommandFailed {
+        ReplicaPlan plan = Json.read(ReplicaPlan.class, call.get(ReplicaOperations.VALUE));
+        site.exclusively(
+                plan.module(),
+                () -> {
+                    CommandFailed.require(
+                            replicas.find(plan.module()) == null, "the replica is still in use");
+                    site.reconcile(plan);
+                    StoreVolume.of(plan).delete();
+                });
+    }
+
+    void prune(ReplicaPlan plan, Call call) throws IOException, CommandFailed {
+        long limit = PointChoice.past(call.get(ReplicaOperations.BEFORE)).toEpochMilli();
+        PointStore store = StoreVolume.of(plan).open();
+        List<RecoveryPoint> old =
+                store.points().stream().skip(1).filter(each -> each.epochMillis() < limit).toList();
+        for (RecoveryPoint each : old) {
+            store.delete(each);
+        }
+        Tool.run("btrfs", "filesystem", "sync", store.root());
+        call.step(
+                "Recovery points deleted: %d. Their space becomes free in the background"
+                        .formatted(old.size()));
+    }
+}

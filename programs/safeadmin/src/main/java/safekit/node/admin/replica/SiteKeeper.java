@@ -1,0 +1,178 @@
+package safekit.node.admin.replica;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.core.diagnostics.status.ReplicaVerdict;
+import safekit.core.replication.replica.Promotion;
+import safekit.core.replication.replica.ReplicaPlan;
+import safekit.linux.concurrent.Interrupts;
+import safekit.node.admin.platform.supervision.ExclusiveWork;
+import safekit.node.admin.replica.store.PointStore;
+import safekit.node.admin.replica.store.Receivers;
+import safekit.node.admin.replica.store.StoreVolume;
+import safekit.node.admin.replica.store.Tool;
+import safekit.node.home.Home;
+
+/**
+ * The part of a node that has a replica: it runs either the receiver or, after a promotion, the
+ * {@link SiteModule}. Thread-safe.
+ */
+final class SiteKeeper {
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(20);
+
+    private final Nodes nodes;
+    private final Replicas replicas;
+    private final Receivers receivers;
+
+    /** The replicas whose store and port are open. */
+    private final Map<String, ReplicaPlan> open = new ConcurrentHashMap<>();
+
+    private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
+
+    SiteKeeper(Nodes nodes, Replicas replicas) {
+        this.nodes = nodes;
+        this.replicas = replicas;
+        receivers = new Receivers(nodes.context().home());
+    }
+
+    /** The replicas that are on this node, or have left something here. */
+    Collection<ReplicaPlan> plans() throws IOException, CommandFailed {
+        var plans = new TreeMap<>(open);
+        installed().forEach(each -> plans.put(each.module(), each));
+        for (ReplicaVerdict each : replicas.all()) {
+            if (each.plan().node().equals(nodes.own())) {
+                plans.put(each.plan().module(), each.plan());
+            }
+        }
+        return plans.values();
+    }
+
+    /** The plans that have a configured site module. */
+    List<ReplicaPlan> installed() throws IOException {
+        var plans = new ArrayList<ReplicaPlan>();
+        for (String name : nodes.context().modules().configured()) {
+            Optional.ofNullable(SiteModule.planOf(nodes.context().home().module(name)))
+                    .ifPresent(plans::add);
+        }
+        return plans;
+    }
+
+    /**
+     * Runs a command's work, while neither another command nor {@link #reconcile} touches the
+     * replica.
+     */
+    void exclusively(String module, ExclusiveWork work) throws IOException, CommandFailed {
+        ReentrantLock lock = lockOf(module);
+        if (!Interrupts.orElse(
+                () -> lock.tryLock(LOCK_TIMEOUT.toSeconds(), TimeUnit.SECONDS), false)) {
+            throw new CommandFailed(
+                            Code.BUSY, "another command is working on the replica of " + module)
+                    .advise("%s shows it", "safekit -H %s job list".formatted(nodes.own()));
+        }
+        try {
+            work.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private ReentrantLock lockOf(String module) {
+        return locks.computeIfAbsent(module, _ -> new ReentrantLock());
+    }
+
+    /** Does nothing while a command on another thread is working on the replica. */
+    void reconcile(ReplicaPlan known) throws IOException, CommandFailed {
+        ReentrantLock lock = lockOf(known.module());
+        if (lock.tryLock()) {
+            try {
+                apply(known);
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
+    private void apply(ReplicaPlan known) throws IOException, CommandFailed {
+        String module = known.module();
+        if (replicas.promotion(module) != null) {
+            receivers.stop(module);
+            updateStartBlock(known);
+            return;
+        }
+        var site = new SiteModule(nodes, known);
+        if (site.isConfigured()) {
+            site.remove();
+            StoreVolume.of(known).open().demote(System.currentTimeMillis());
+        }
+        ReplicaPlan plan = replicas.find(module);
+        if (plan == null || !plan.node().equals(nodes.own())) {
+            receivers.stop(module);
+            setFirewall(module, null);
+            StoreVolume.of(known).close();
+            open.remove(module);
+            return;
+        }
+        PointStore store = StoreVolume.of(plan).open();
+        store.demote(System.currentTimeMillis());
+        store.deleteStalePins();
+        open.put(module, plan);
+        setFirewall(module, plan.port() + "/tcp");
+        receivers.ensure(
+                new Receivers.Order(plan, null, nodes.localAddress(), plan.port(), nodes.keyId()));
+    }
+
+    /** No recovery point is added or deleted until the next {@link #reconcile}. */
+    void stopReceiving(String module) throws IOException {
+        receivers.stop(module);
+    }
+
+    /**
+     * The site module may start only while this node owns the application, and has mounted its
+     * data.
+     */
+    synchronized void updateStartBlock(ReplicaPlan plan) throws IOException {
+        var site = new SiteModule(nodes, plan);
+        if (!site.isConfigured()) {
+            return;
+        }
+        boolean mayStart = false;
+        try {
+            Promotion promotion = replicas.promotion(plan.module());
+            Path data = StoreVolume.of(plan).open().promoted();
+            if (promotion != null && Files.exists(data)) {
+                site.mount(data);
+                mayStart = !promotion.isReturned();
+            }
+        } finally {
+            if (mayStart) {
+                site.unblock();
+            } else {
+                site.block();
+            }
+        }
+    }
+
+    /** Only if the administrator has run {@code firewallcfg add}. */
+    private void setFirewall(String module, @Nullable String port) throws IOException {
+        Home home = nodes.context().home();
+        Path ports = home.var().resolve("firewall");
+        if (Files.exists(ports.resolve("node"))
+                && new Marker(ports.resolve("replica." + module)).set(port)) {
+            Tool.run("env", "SAFEVAR=" + home.var(), home.bin().resolve("firewallcfg"), "restore");
+        }
+    }
+}

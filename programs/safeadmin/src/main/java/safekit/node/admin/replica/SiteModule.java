@@ -1,0 +1,242 @@
+package safekit.node.admin.replica;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.ModuleOperations;
+import safekit.core.config.Parsed;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleReader;
+import safekit.core.config.xml.XmlBytes;
+import safekit.core.replication.replica.ReplicaPlan;
+import safekit.core.replication.replica.SiteConfig;
+import safekit.linux.file.DurableFile;
+import safekit.linux.mount.MountCalls;
+import safekit.linux.mount.MountTable;
+import safekit.node.admin.config.archive.ModuleArchive;
+import safekit.node.admin.platform.module.FreedDirectories;
+import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Json;
+import safekit.node.admin.replica.store.PointStore;
+import safekit.node.admin.replica.store.Tool;
+import safekit.node.home.ModuleHome;
+
+/**
+ * The module that runs the application on the replica, with the data bind-mounted from the store.
+ * It is a mirror whose second node never appears. Its own name keeps its configuration apart from
+ * the pair's.
+ */
+record SiteModule(Nodes nodes, ReplicaPlan plan) {
+    private static final String MARKER = "replica.site";
+
+    /** The plan that this module was installed for; null for an ordinary module. */
+    static @Nullable ReplicaPlan planOf(ModuleHome module) throws IOException {
+        String json = new Marker(module.userVar().resolve(MARKER)).read();
+        return json == null ? null : Json.read(ReplicaPlan.class, json);
+    }
+
+    String name() {
+        return plan.siteModule();
+    }
+
+    ModuleHome home() {
+        return nodes.context().home().module(name());
+    }
+
+    private Modules modules() {
+        return nodes.context().modules();
+    }
+
+    boolean isInstalled() throws IOException {
+        return modules().isInstalled(name()) && planOf(home()) != null;
+    }
+
+    boolean isConfigured() throws IOException {
+        return isInstalled() && modules().isConfigured(name());
+    }
+
+    void requireFreeName() throws IOException, CommandFailed {
+        for (String taken : List.of(plan.module(), name())) {
+            if (modules().isInstalled(taken) && planOf(modules().home(taken)) == null) {
+                throw new CommandFailed(
+                        Code.CONFLICT,
+                        "the module %s is installed on %s, and the replica needs its name"
+                                .formatted(taken, plan.node()));
+            }
+        }
+    }
+
+    /**
+     * Installs the configuration of a recovery point. One that is installed stays, because the
+     * administrator may have corrected it.
+     */
+    void install(Path tree, Call call) throws IOException, CommandFailed {
+        requireFreeName();
+        if (isInstalled()) {
+            return;
+        }
+        Path archive = PointStore.archiveIn(tree, plan.module());
+        String xml =
+                derive(
+                        Objects.requireNonNull(
+                                ModuleArchive.file(archive, Path.of("conf/userconfig.xml"))),
+                        call.environment());
+        Files.createDirectories(home().userVar());
+        block();
+        nodes.run(
+                nodes.own(),
+                ModuleOperations.INSTALL
+                        .forModule(name())
+                        .with(ModuleOperations.ARCHIVE, archive.toString())
+                        .with(ModuleOperations.NEW_ID, plan.siteModuleId()));
+        DurableFile.rewrite(home().userconfig(), xml.getBytes(StandardCharsets.UTF_8));
+        new Marker(home().userVar().resolve(MARKER)).set(Json.write(plan));
+    }
+
+    /** The userconfig.xml for the replica. Fails if it is invalid. */
+    String derive(byte[] userconfig, Map<String, String> environment)
+            throws IOException, CommandFailed {
+        String pairs = usable(XmlBytes.decode("userconfig.xml", userconfig));
+        List<String> addresses =
+                read(pairs, environment).virtualAddresses().stream()
+                        .map(each -> each.address().host())
+                        .toList();
+        String xml =
+                new SiteConfig(plan, addresses, nodes.lan().name(), nodes.address(plan.node()))
+                        .derive(pairs);
+        read(xml, environment);
+        return xml;
+    }
+
+    private ModuleConfig read(String xml, Map<String, String> environment) throws CommandFailed {
+        return usable(ModuleReader.read("userconfig.xml", xml, environment));
+    }
+
+    private <T> T usable(Parsed<T> parsed) throws CommandFailed {
+        T value = parsed.value();
+        if (value == null || !parsed.isUsable()) {
+            throw new CommandFailed(
+                            Code.INVALID_CONFIGURATION,
+                            "the configuration of %s cannot be used on %s"
+                                    .formatted(plan.module(), plan.node()))
+                    .because(
+                            parsed.findings().stream()
+                                    .filter(each -> each.isError())
+                                    .map(each -> each.what())
+                                    .collect(Collectors.joining("; ")));
+        }
+        return value;
+    }
+
+    void configure(Call call) throws IOException, CommandFailed {
+        if (isConfigured()) {
+            return;
+        }
+        for (Path directory :
+                FreedDirectories.of(
+                        read(
+                                usable(
+                                        XmlBytes.decode(
+                                                "userconfig.xml",
+                                                Files.readAllBytes(home().userconfig()))),
+                                call.environment()))) {
+            Files.createDirectories(directory);
+        }
+        String peer =
+                nodes.context().cluster().required().config().nodes().stream()
+                        .filter(each -> !each.equals(plan.node()))
+                        .findFirst()
+                        .orElse("");
+        var config =
+                ModuleOperations.CONFIG
+                        .forModule(name())
+                        .with(ModuleOperations.PEER, peer)
+                        .with(ModuleOperations.FORCE, true);
+        String _ = nodes.context().client().local(call.caller().user()).call(call.request(config));
+    }
+
+    /**
+     * Covers this node's own directories with those of the subvolume. Their files stay unchanged.
+     */
+    void mount(Path tree) throws IOException {
+        for (Path directory : directories()) {
+            if (!isCovered(directory)) {
+                Tool.run(
+                        "mount",
+                        "--bind",
+                        "--make-private",
+                        Path.of(tree.toString(), directory.toString()),
+                        directory);
+                Tool.run("mount", "--make-shared", directory);
+            }
+        }
+    }
+
+    void unmount() throws IOException {
+        for (Path directory : directories()) {
+            while (isCovered(directory)) {
+                MountCalls.detach(directory);
+            }
+        }
+    }
+
+    private static boolean isCovered(Path directory) throws IOException {
+        String root =
+                ".*/(promoted|pinned/[^/]+)" + Pattern.quote(directory.toString()) + "(//deleted)?";
+        return MountTable.read().mounts().stream()
+                .anyMatch(
+                        each ->
+                                each.point().equals(directory.toString())
+                                        && each.root().matches(root));
+    }
+
+    private List<Path> directories() throws IOException {
+        return FreedDirectories.of(modules().active(name()));
+    }
+
+    void block() throws IOException {
+        new Marker(home().moved())
+                .set(
+                        "it does not have the current data of %1$s. safekit status shows where %1$s runs"
+                                .formatted(plan.module()));
+    }
+
+    void unblock() throws IOException {
+        new Marker(home().moved()).set(null);
+    }
+
+    /** Returns when the application is ready. */
+    void start() throws IOException, CommandFailed {
+        if (!nodes.context().runs(name())) {
+            nodes.run(nodes.own(), ControlOperations.PRIM.forModule(name()));
+        }
+        nodes.run(nodes.own(), ControlOperations.WAITSTART.forModule(name()));
+    }
+
+    /** The data stays in the store. */
+    void remove() throws IOException, CommandFailed {
+        if (isConfigured()) {
+            block();
+            nodes.stop(nodes.own(), name());
+            unmount();
+        }
+        if (isInstalled()) {
+            nodes.run(
+                    nodes.own(),
+                    ModuleOperations.UNINSTALL
+                            .forModule(name())
+                            .with(ModuleOperations.DISCARD, true));
+        }
+    }
+}

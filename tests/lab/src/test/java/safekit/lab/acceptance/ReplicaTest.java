@@ -1,0 +1,216 @@
+package safekit.lab.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static safekit.lab.acceptance.WithArbiter.awaitStatus;
+import static safekit.lab.acceptance.WithBackups.sh;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import safekit.lab.host.Await;
+import safekit.lab.host.Cut;
+import safekit.lab.host.Lab;
+import safekit.lab.host.Outcome;
+import safekit.lab.notes.NotesClient;
+import safekit.lab.product.Node;
+import safekit.lab.product.NotesModule;
+import safekit.lab.product.Pair;
+
+/** The commands of a replica, from adding it to a disaster and back. */
+@Tag("lab")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ReplicaTest {
+    private static final Duration PROGRESS = Duration.ofMinutes(2);
+
+    private Pair pair;
+    private Node node1;
+    private Node node2;
+    private Node replica;
+    private String address;
+
+    @RegisterExtension final FailureReport report = new FailureReport(() -> pair.nodes());
+
+    @BeforeAll
+    void open() {
+        pair = Pair.openWithThird(NotesModule.quick(), Lab.open(4L << 30, "default", "private"));
+        node1 = pair.node1();
+        node2 = pair.node2();
+        replica = pair.third();
+        address = pair.lab().lans().getFirst().address(201);
+    }
+
+    @AfterAll
+    void close() {
+        if (pair != null) {
+            pair.close();
+        }
+    }
+
+    @BeforeEach
+    void add_the_replica() {
+        pair.paired();
+        command(node1, "add node3 --size 1 --address " + address);
+        write(node1, "first");
+    }
+
+    @AfterEach
+    void all_is_well() {
+        pair.converges();
+        write(pair.primary(), "last");
+        assertThat(restored("")).isEqualTo("last");
+        pair.becomesEqual();
+        List.of(node1, replica).forEach(node -> awaitStatus(node, "All is well."));
+    }
+
+    private static Outcome attempt(Node node, String words) {
+        return node.host()
+                .exec(
+                        PROGRESS.multipliedBy(2),
+                        "sh",
+                        "-c",
+                        "echo yes | safekit/safekit replica " + words + " -m notes");
+    }
+
+    private static String command(Node node, String words) {
+        return attempt(node, words).orThrow().out();
+    }
+
+    /** Returns the time of a recovery point that has the text. */
+    private String write(Node primary, String text) {
+        sh(primary, "printf %s >replicated/file".formatted(text));
+        Instant written = Instant.now();
+        Await.until(
+                "a new recovery point exists",
+                PROGRESS,
+                () -> Instant.parse(newest()).isAfter(written));
+        return newest();
+    }
+
+    private String newest() {
+        return attempt(replica, "list")
+                .out()
+                .lines()
+                .filter(line -> line.matches("\\d{4}-.*Z"))
+                .findFirst()
+                .orElse(Instant.EPOCH.toString());
+    }
+
+    private String restored(String options) {
+        sh(node2, "rm -rf old");
+        command(node2, "restore --to old " + options);
+        return sh(node2, "cat old$PWD/replicated/file");
+    }
+
+    private static String content(Node node) {
+        return sh(node, "cat replicated/file");
+    }
+
+    private NotesClient clientOfReplica() {
+        return new NotesClient(
+                pair.lab().client().network(),
+                new InetSocketAddress(address, NotesModule.PORT),
+                Duration.ofMillis(20));
+    }
+
+    @Test
+    void files_and_the_whole_application_go_back_in_time() {
+        String time = write(node1, "good");
+        write(node1, "bad");
+        assertThat(restored("--at " + time + " --only $PWD/replicated/file")).isEqualTo("good");
+        assertThat(attempt(node1, "restore --at 3d").succeeded()).isFalse();
+        command(node1, "restore --at " + time);
+        assertThat(content(node1)).isEqualTo("good");
+        assertThat(sh(node1, "cat safekit-restore-*/replaced$PWD/replicated/file"))
+                .isEqualTo("bad");
+    }
+
+    @Test
+    void a_planned_move_there_and_back_loses_nothing() {
+        try (var here = pair.client(Duration.ofMillis(20));
+                var there = clientOfReplica()) {
+            here.awaitProgress(PROGRESS);
+            command(node2, "promote --planned");
+            there.awaitProgress(PROGRESS);
+            assertThat(node1.attempt("prim").succeeded()).isFalse();
+            assertThat(attempt(node1, "remove --force").succeeded()).isFalse();
+            awaitStatus(node1, "REPLICA_PROMOTED");
+            command(node1, "failback");
+            here.awaitProgress(PROGRESS);
+            assertThat(pair.verify(here).lost()).isEmpty();
+            assertThat(pair.verify(there).lost()).isEmpty();
+        }
+        pair.converges();
+        pair.nodes()
+                .forEach(
+                        node ->
+                                assertThat(node.sh("ls var/modules/notes/quarantine").out())
+                                        .isEmpty());
+    }
+
+    @Test
+    void the_old_site_steps_down_and_keeps_what_it_had_not_sent() {
+        pair.lab().cut(Cut.between("node1", "node3"));
+        pair.lab().cut(Cut.between("node2", "node3"));
+        sh(node1, "printf unsent >replicated/file");
+        assertThat(attempt(replica, "promote --planned").succeeded()).isFalse();
+        command(replica, "promote");
+        assertThat(content(replica)).isEqualTo("first");
+        try (var there = clientOfReplica()) {
+            there.awaitProgress(PROGRESS);
+            replica.host().powerOff();
+            replica.boot();
+            command(replica, "promote");
+            there.awaitProgress(PROGRESS);
+            pair.lab().heal();
+            pair.nodes().forEach(node -> node.becomes("STOP NotReady"));
+            command(replica, "failback --to node1");
+            assertThat(pair.verify(there).lost()).isEmpty();
+        }
+        assertThat(content(node1)).isEqualTo("first");
+        assertThat(sh(node1, "grep -rl unsent var/modules/notes/quarantine")).isNotEmpty();
+        pair.converges();
+        pair.nodes().forEach(node -> node.attempt("quarantine", "purge", "all", "yes"));
+    }
+
+    @Test
+    void the_pair_is_administered_as_usual_while_the_replica_is_off() {
+        node1.safekit("-H", "*", "-E", "notes").orThrow();
+        assertThat(replica.safekit("module", "list").out()).doesNotContain("notes");
+        replica.host().powerOff();
+        sh(node1, "printf missed >replicated/missed");
+        node1.safekit("-H", "*", "-E", "notes").orThrow();
+        node1.swap().becomes("SECOND Ready");
+        awaitStatus(node1, "REPLICA_LAGGING");
+        replica.boot();
+        write(node2, "second");
+        assertThat(restored("")).isEqualTo("second");
+        assertThat(sh(node2, "cat old$PWD/replicated/missed")).isEqualTo("missed");
+    }
+
+    @Test
+    void only_a_request_deletes_recovery_points() {
+        String time = write(node1, "kept");
+        command(node1, "remove");
+        sh(node1, "printf later >replicated/file");
+        for (String wrong :
+                List.of("node2", "node9", "node3 --address 192.0.2.1", "node3 --size 9999")) {
+            assertThat(attempt(node1, "add " + wrong).succeeded()).as(wrong).isFalse();
+        }
+        command(node2, "add node3");
+        assertThat(restored("--at " + time)).isEqualTo("kept");
+        command(node1, "prune --before " + write(node1, "new"));
+        assertThat(command(node1, "list")).doesNotContain(time);
+        command(node1, "remove --delete");
+        assertThat(sh(replica, "ls var-replicas")).isEmpty();
+        command(node1, "add node3 --size 1");
+    }
+}
