@@ -68,6 +68,8 @@ final class Consent {
         }
         Request planned =
                 isRestore(operation)
+                                || RestorePlan.backupIn(plan.toString(StandardCharsets.UTF_8))
+                                        .isPresent()
                         ? withPlannedBackup(
                                 operation, request, plan.toString(StandardCharsets.UTF_8))
                         : request;

@@ -16,8 +16,12 @@ public final class RestorePlan {
     private RestorePlan() {}
 
     public static String describe(String kind, String time, String id, List<String> directories) {
-        return "This replaces the content of %s on both nodes with the %s of %s, including any files of this node that are not replicated.\nThe ID of that %s is %s."
-                .formatted(String.join(", ", directories), kind, time, kind, id);
+        return "This replaces the content of %s on both nodes with the %s of %s, including any files of this node that are not replicated.\n%s"
+                .formatted(String.join(", ", directories), kind, time, naming(kind, id));
+    }
+
+    public static String naming(String kind, String id) {
+        return "The ID of that %s is %s.".formatted(kind, id);
     }
 
     public static Optional<String> backupIn(String plan) {

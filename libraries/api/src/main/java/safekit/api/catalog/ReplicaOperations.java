@@ -173,7 +173,7 @@ public final class ReplicaOperations {
                     .summary("run the application on the replica")
                     .description(
                             "It says how old the data is, and asks. If the primary is reachable, nothing is lost.")
-                    .with(MODULE, AT, PLANNED, Common.DRY_RUN_OPTION, ChangeOperations.YES)
+                    .with(MODULE, AT, POINT, PLANNED, Common.DRY_RUN_OPTION, ChangeOperations.YES)
                     .is(Trait.USES_ENVIRONMENT)
                     .example("safekit replica promote -m db", "move db to the other site")
                     .add();

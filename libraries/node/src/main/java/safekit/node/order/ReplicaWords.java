@@ -1,6 +1,7 @@
 package safekit.node.order;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * The requests of safeadmin about a module's replica. Each is answered with a {@code FeedStatus}.
@@ -10,8 +11,13 @@ public final class ReplicaWords {
     public static final String OFF = "replica-off";
     public static final String STATUS = "replica-status";
 
-    /** With {@code true}, the next stop waits until the other site has everything. */
+    /**
+     * While the process with the given id lives, a stop waits until the other site has everything.
+     * 0 cancels that.
+     */
     public static final String FLUSH_AT_STOP = "replica-flush";
+
+    public static final Set<String> VERBS = Set.of(FEED, OFF, STATUS, FLUSH_AT_STOP);
 
     private ReplicaWords() {}
 

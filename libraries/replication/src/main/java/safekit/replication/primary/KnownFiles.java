@@ -104,6 +104,10 @@ public final class KnownFiles {
         onIntroduced = _ -> {};
     }
 
+    public int size() {
+        return files.size();
+    }
+
     public boolean has(FileId file) {
         return file.isRoot() || files.contains(file);
     }

@@ -153,7 +153,7 @@ public final class Primary {
                 // Throttling means that the secondary responds, so restart the timeout.
                 deadline = System.nanoTime() + timeoutNanos;
             }
-            boolean room = !throttled && !sender.isCongested();
+            boolean room = !throttled && !sender.blocksChanges();
             boolean ready =
                     room && !isBlocked(changed) && canResolvePaths(changed) && !log.isBroken();
             if (ready && appendMissingRecords(changed)) {

@@ -200,6 +200,13 @@ public final class Sender {
     }
 
     /** Whether a change has to wait before it begins. */
+    boolean blocksChanges() {
+        return target == Target.SECONDARY
+                ? isCongested()
+                : quiescing || flight.outstanding().full();
+    }
+
+    /** Whether nothing should be added to the stream now. */
     public boolean isCongested() {
         return quiescing || flight.outstanding().full() || (replicating && linkFull());
     }

@@ -26,11 +26,13 @@ import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.PeriodicTask;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
+import safekit.linux.fuse.Change;
 import safekit.linux.fuse.ChangeSink;
 import safekit.replication.primary.IntentLog;
 import safekit.replication.primary.Primary;
 import safekit.replication.primary.Sender;
 import safekit.replication.resync.Resync;
+import safekit.replication.settings.FileLimit;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.ResyncStatistics;
 import safekit.replication.stream.Connection;
@@ -46,6 +48,12 @@ final class FeedSession implements Link.Listener, AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofMillis(50);
     private static final long BUFFER_BYTES = 128 << 20;
+
+    /** What may wait on the heap to be compressed and encrypted. A catch-up takes up to half. */
+    private static final long MAX_QUEUED_BYTES = 32 << 20;
+
+    /** The pair's session has a table of the same files. */
+    private static final int MAX_FILES = FileLimit.current().files() / 2;
 
     private final Sender sender;
     private final List<ChangeSink> sinks;
@@ -116,9 +124,29 @@ final class FeedSession implements Link.Listener, AutoCloseable {
     private void tick() {
         send(new ReplicaSignal.KeepAlive());
         sender.locked(sender::sendTimes);
+        if (sender.getWithLock(sender.known::size) > MAX_FILES) {
+            fail(
+                    "with a replica, the module has memory for %d files; see \"Number of files\" in volumes.md of the manual"
+                            .formatted(MAX_FILES));
+        }
         if (silence.hasPassed()) {
             fail("it has not answered for %d s".formatted(ReplicaAddress.TIMEOUT.toSeconds()));
         }
+    }
+
+    /**
+     * Returns whether the change may be passed on after it is made. If not, the session has ended.
+     */
+    boolean admit(int directory, Change change) {
+        if (link.outbox().queued() > MAX_QUEUED_BYTES) {
+            fail("the application writes faster than the data can be compressed and encrypted");
+            return false;
+        }
+        if (sink(directory).before(change) != 0) {
+            skippedChange();
+            return false;
+        }
+        return true;
     }
 
     ChangeSink sink(int directory) {
@@ -180,7 +208,7 @@ final class FeedSession implements Link.Listener, AutoCloseable {
     }
 
     /** The stream has a gap, so no recovery point may follow. */
-    void skippedChange() {
+    private void skippedChange() {
         fail("a change could not be sent");
     }
 

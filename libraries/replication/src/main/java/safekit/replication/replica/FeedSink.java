@@ -40,12 +40,11 @@ final class FeedSink implements ChangeSink {
     public int before(Change change) {
         int refusal = pair.before(change);
         FeedSession session = current.get();
-        if (refusal == 0 && session != null && change.kind != Change.Kind.SYNC) {
-            if (session.sink(directory).before(change) == 0) {
-                ADMITTED.set(session);
-            } else {
-                session.skippedChange();
-            }
+        if (refusal == 0
+                && session != null
+                && change.kind != Change.Kind.SYNC
+                && session.admit(directory, change)) {
+            ADMITTED.set(session);
         }
         return refusal;
     }

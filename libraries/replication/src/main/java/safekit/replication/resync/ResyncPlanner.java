@@ -81,7 +81,7 @@ final class ResyncPlanner {
      */
     void prepare(long deadline) throws IOException {
         logPeerNames();
-        Optional<Set<Entry>> names;
+        ResyncPlan.NodeLogs mine;
         sender.lock.lock();
         try {
             sender.moves.start();
@@ -91,13 +91,13 @@ final class ResyncPlanner {
                     throw new IOException("an operation did not end");
                 }
             }
-            ResyncPlan plan = fromLogs();
-            names = plan.isFull() ? Optional.empty() : Optional.of(names(plan));
+            mine = own.read(copy);
         } finally {
             sender.lock.unlock();
         }
-        if (names.isPresent()) {
-            links = HardLinks.of(tree, names.get(), List.of(), Long.MAX_VALUE);
+        ResyncPlan plan = ResyncPlan.of(copy, mine, theirs);
+        if (!plan.isFull()) {
+            links = HardLinks.of(tree, names(plan), List.of(), Long.MAX_VALUE);
         }
     }
 
@@ -139,15 +139,11 @@ final class ResyncPlanner {
      * @param resumed whether an earlier resync was interrupted
      */
     Planned plan(boolean resumed) throws IOException {
-        ResyncPlan plan = resolveHardLinks(fromLogs());
+        ResyncPlan plan = resolveHardLinks(ResyncPlan.of(copy, own.read(copy), theirs));
         var receivers = new Extents();
         receivers.addAll(theirs.changes());
         receivers.addAll(theirs.activity());
         return new Planned(plan, new ZoneSelector(sender, own.fineMap(), receivers, resumed));
-    }
-
-    private ResyncPlan fromLogs() throws IOException {
-        return ResyncPlan.of(copy, own.read(copy), theirs);
     }
 
     /** Returns this plan, or a full resync if some hard links were not found. */

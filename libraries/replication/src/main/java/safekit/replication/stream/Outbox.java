@@ -178,7 +178,7 @@ public final class Outbox {
     }
 
     /** How many bytes wait. */
-    long queued() {
+    public long queued() {
         return queued;
     }
 

@@ -23,6 +23,7 @@ import safekit.linux.concurrent.Interrupts;
 import safekit.node.module.replication.Replication;
 import safekit.node.module.report.ResourceBoard;
 import safekit.node.order.ModuleCommandCodec;
+import safekit.node.order.ReplicaWords;
 import safekit.node.setup.ActiveConfig;
 import safekit.node.store.UserSetting;
 
@@ -68,6 +69,12 @@ final class Requests {
         if (words.equals(List.of("refresh"))) {
             parts.problems().refresh();
             return Answer.ok("");
+        }
+        if (!words.isEmpty() && ReplicaWords.VERBS.contains(words.getFirst())) {
+            // These may wait for a disk, which the event loop must not.
+            var answer = new CompletableFuture<Answer>();
+            module.ask(words, answer::complete);
+            return answer.join();
         }
         return words.equals(List.of("config"))
                 ? config()

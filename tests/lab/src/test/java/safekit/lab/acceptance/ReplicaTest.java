@@ -182,6 +182,23 @@ class ReplicaTest {
     }
 
     @Test
+    void a_node_that_has_missed_the_promotion_and_the_failback_gives_its_data_up() {
+        pair.lab().cut(Cut.around("node1"));
+        node1.becomes("ALONE Ready");
+        node2.host().powerOff();
+        sh(node1, "printf outdated >replicated/file");
+        command(replica, "promote");
+        sh(replica, "printf promoted >replicated/file");
+        node2.boot();
+        command(replica, "failback");
+        pair.lab().heal();
+        pair.converges();
+        assertThat(content(node1)).isEqualTo("promoted");
+        assertThat(sh(node1, "grep -rl outdated var/modules/notes/quarantine")).isNotEmpty();
+        pair.nodes().forEach(node -> node.attempt("quarantine", "purge", "all", "yes"));
+    }
+
+    @Test
     void the_pair_is_administered_as_usual_while_the_replica_is_off() {
         node1.safekit("-H", "*", "-E", "notes").orThrow();
         assertThat(replica.safekit("module", "list").out()).doesNotContain("notes");

@@ -131,15 +131,15 @@ final class Samples {
                     new Signal.Verified(
                             number, random.nextLong() >>> 1, random.nextLong() >>> 1, "w\u00f6rds");
             case 9 -> new Signal.Async(random.nextBoolean());
-            case 10 ->
+            case 10 -> new Signal.Owner(random.nextBoolean(), random.nextInt(), "w\u00f6rds");
+            case 11 ->
                     new ReplicaSignal.Offer(
                             random.nextLong(), number, List.of("/a", "/w\u00f6rds"));
-            case 11 -> new ReplicaSignal.Accept(random.nextBoolean());
-            case 12 -> new ReplicaSignal.Configuration(bytes(random, 30));
-            case 13 -> new ReplicaSignal.Point(number, random.nextLong() >>> 1);
-            case 14 -> new ReplicaSignal.Stored(number);
-            case 15 -> new ReplicaSignal.KeepAlive();
-            default -> new Signal.Owner(random.nextBoolean(), random.nextInt(), "w\u00f6rds");
+            case 12 -> new ReplicaSignal.Accept(random.nextBoolean());
+            case 13 -> new ReplicaSignal.Configuration(bytes(random, 30));
+            case 14 -> new ReplicaSignal.Point(number, random.nextLong() >>> 1);
+            case 15 -> new ReplicaSignal.Stored(number);
+            default -> new ReplicaSignal.KeepAlive();
         };
     }
 

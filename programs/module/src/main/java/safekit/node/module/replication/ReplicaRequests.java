@@ -12,6 +12,7 @@ import safekit.core.protocol.bytes.Bytes;
 import safekit.core.replication.replica.FeedStatus;
 import safekit.core.replication.replica.PointRetention;
 import safekit.linux.file.DurableFile;
+import safekit.linux.process.ProcessIdentity;
 import safekit.node.home.ModuleHome;
 import safekit.node.order.ReplicaWords;
 import safekit.node.setup.ActiveCluster;
@@ -27,7 +28,7 @@ final class ReplicaRequests {
     private final ReplicaFeed feed;
     private ReplicaWords.@Nullable Feed order;
     private @Nullable FileTime archiveTime;
-    private volatile boolean flushesAtStop;
+    private volatile @Nullable ProcessIdentity flushRequester;
 
     ReplicaRequests(ModuleHome home, ReplicaFeed feed) {
         this.home = home;
@@ -41,7 +42,8 @@ final class ReplicaRequests {
                 order = null;
                 feed.setTarget(null);
             }
-            case ReplicaWords.FLUSH_AT_STOP -> flushesAtStop = Boolean.parseBoolean(words.get(1));
+            case ReplicaWords.FLUSH_AT_STOP ->
+                    flushRequester = ProcessIdentity.of(Long.parseLong(words.get(1)));
             default -> {}
         }
         return feed.status().print();
@@ -79,12 +81,14 @@ final class ReplicaRequests {
      * @param isProtected whether the files are write-protected from now on
      */
     void afterUnmount(boolean isProtected) throws IOException {
-        if (flushesAtStop
+        ProcessIdentity requester = flushRequester;
+        if (requester != null
+                && requester.isAlive()
                 && feed.status().phase() != FeedStatus.Phase.IDLE
                 && feed.flush(FLUSH_TIMEOUT)) {
             DurableFile.write(home.flushed(), "");
         }
-        flushesAtStop = false;
+        flushRequester = null;
         feed.setServing(false);
         if (!isProtected) {
             feed.distrust();

@@ -64,9 +64,20 @@ public record ResyncHandlers(DaemonContext context, Records records) {
     /**
      * Marks the data as incomplete, so that only {@code primforce} or a resync makes it usable
      * again.
+     *
+     * @param isUnrelated whether its ids are dropped, so that the peer never overwrites it unasked
      */
-    public void beginOverwrite(ModuleHome module) throws IOException, CommandFailed {
-        whileStopped(module, () -> change(module, known -> known.logInvalid().receiving()));
+    public void beginOverwrite(ModuleHome module, boolean isUnrelated)
+            throws IOException, CommandFailed {
+        whileStopped(
+                module,
+                () ->
+                        change(
+                                module,
+                                known ->
+                                        (isUnrelated ? known.forgotten() : known)
+                                                .logInvalid()
+                                                .receiving()));
     }
 
     private void close(Call call) throws IOException, CommandFailed {

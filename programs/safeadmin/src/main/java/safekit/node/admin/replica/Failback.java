@@ -61,6 +61,9 @@ record Failback(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
                 "%s runs on %s again. Direct its clients back to that site."
                         .formatted(module, node));
         pair.remove(node);
+        if (pair.isEmpty()) {
+            replicas.setSoleCopy(module, node);
+        }
         finish(plan, pair.keySet(), call);
     }
 
@@ -197,8 +200,7 @@ record Failback(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
         }
         if (secondaries.isEmpty()) {
             call.warnWithLabel(
-                    "the other node of the pair is not reachable. When it is back, run there: "
-                            + resync);
+                    "the other node of the pair is not reachable. It resyncs when it is back");
         }
         keeper.reconcile(plan);
     }

@@ -60,11 +60,11 @@ record Feed(Nodes nodes, ModuleHome module) {
     /** Stops the module, and fails unless the other site has all its data then. */
     void stopFlushed() throws IOException, CommandFailed {
         Files.deleteIfExists(module.flushed());
-        ask(ReplicaWords.FLUSH_AT_STOP, "true");
+        ask(ReplicaWords.FLUSH_AT_STOP, "" + ProcessHandle.current().pid());
         try {
             nodes.stop(nodes.own(), module.name());
         } finally {
-            ask(ReplicaWords.FLUSH_AT_STOP, "false");
+            ask(ReplicaWords.FLUSH_AT_STOP, "0");
         }
         if (Files.notExists(module.flushed())) {
             throw new CommandFailed(

@@ -13,6 +13,7 @@ import safekit.api.Problem.Code;
 import safekit.api.Result;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.MonitoringOperations;
+import safekit.api.catalog.ReplicaOperations;
 import safekit.api.monitoring.NodeStatus;
 import safekit.core.config.cluster.Lan;
 import safekit.core.config.cluster.Node;
@@ -135,6 +136,14 @@ record Nodes(DaemonContext context) {
                             .with(Common.OUTPUT, null)
                             .with(Common.DETACH, null)
                             .with(Common.TERMINAL, null);
+            if (call.has(ReplicaOperations.AT) || call.has(ReplicaOperations.BEFORE)) {
+                // The other node may be in another time zone.
+                var time =
+                        call.has(ReplicaOperations.AT)
+                                ? ReplicaOperations.AT
+                                : ReplicaOperations.BEFORE;
+                plain = plain.with(time, PointChoice.past(call.get(time)).toString());
+            }
             int code =
                     session.ask(
                             call.request(plain),

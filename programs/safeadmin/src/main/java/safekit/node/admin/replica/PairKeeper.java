@@ -74,6 +74,7 @@ final class PairKeeper {
         if (updateStartBlock(name) && context.runs(name)) {
             nodes.run(nodes.own(), ControlOperations.STOP.forModule(name));
         }
+        resyncIfOutdated(module);
         FeedStatus status = FeedStatus.IDLE;
         if (plan == null) {
             feed.end();
@@ -89,6 +90,28 @@ final class PairKeeper {
         }
         long now = System.currentTimeMillis();
         return ReplicaVerdict.lag(plan, status, servingSince.computeIfAbsent(name, _ -> now), now);
+    }
+
+    /** A node that has missed a whole promotion and failback still believes in its data. */
+    private void resyncIfOutdated(ModuleHome module) throws IOException, CommandFailed {
+        String name = module.name();
+        String sole = replicas.soleCopy(name);
+        if (sole == null || replicas.promotion(name) != null) {
+            return;
+        }
+        ModuleState state = context.states().of(name).state();
+        if (state == ModuleState.PRIM || state == ModuleState.SECOND) {
+            replicas.setSoleCopy(name, null);
+        } else if (!sole.equals(nodes.own())) {
+            nodes.stop(nodes.own(), name);
+            new ResyncHandlers(context, restore.mirrors().records()).beginOverwrite(module, false);
+            replicas.setSoleCopy(name, null);
+            nodes.run(
+                    nodes.own(),
+                    ControlOperations.SECOND
+                            .forModule(name)
+                            .with(ControlOperations.FULLSYNC, true));
+        }
     }
 
     /** A process that is starting or ending need not answer. */
@@ -202,7 +225,10 @@ final class PairKeeper {
             }
         }
         restore.requireUnused(name);
-        new ResyncHandlers(context, restore.mirrors().records()).beginOverwrite(module);
+        // The peer may have gone on with the old data, and must never win a split brain against
+        // this.
+        new ResyncHandlers(context, restore.mirrors().records())
+                .beginOverwrite(module, !promotion.isLossless());
         failbacks.ensure(
                 new Receivers.Order(
                         promotion.plan(),

@@ -1,14 +1,16 @@
 package safekit.node.admin.replica;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
+import safekit.api.backup.RestorePlan;
 import safekit.api.catalog.ReplicaOperations;
 import safekit.api.replica.ReplicaState;
+import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.replication.replica.Promotion;
 import safekit.core.replication.replica.RecoveryPoint;
@@ -20,11 +22,14 @@ import safekit.node.admin.restore.Restore;
 
 /** {@code replica promote}, on the replica. Repeating it completes one that was interrupted. */
 record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restores) {
+    private static final String TWO_SITES =
+            "If only the link has failed, it keeps running there until the link is back: make sure that no client uses it.";
+
     void run(ReplicaPlan plan, Call call) throws IOException, CommandFailed {
         String module = plan.module();
         Map<String, Condition> pair = nodes.conditions(module);
         if (!pair.isEmpty()) {
-            replicas.exchange(pair.keySet().iterator().next());
+            var _ = replicas.entries().exchangeWithAll(); // A failing node must not prevent this.
         }
         Promotion earlier = replicas.promotion(module);
         PointStore store = StoreVolume.of(plan).open();
@@ -32,11 +37,12 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
                 pair.keySet().stream()
                         .filter(node -> pair.get(node).state().state().serves())
                         .toList();
+        RecoveryPoint chosen = PointChoice.in(store, call);
         String summary =
                 earlier != null
                         ? planResumption(earlier, pair, call)
                         : primaries.isEmpty()
-                                ? planLoss(PointChoice.in(store, call), pair.keySet(), call)
+                                ? planLoss(chosen, pair, call)
                                 : planMove(primaries, call);
         if (!Consent.isGiven(
                 call,
@@ -48,7 +54,7 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
         keeper.reconcile(plan);
         var site = new SiteModule(nodes, plan);
         if (!site.isConfigured()) {
-            prepare(site, store, call);
+            prepare(site, store, chosen, call);
         }
         if (earlier == null && !primaries.isEmpty()) {
             call.step("Stopping %s on the pair".formatted(module));
@@ -62,18 +68,14 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
                     new Promotion(
                             plan,
                             System.currentTimeMillis(),
-                            PointChoice.in(store, call).time(),
+                            point(store, chosen.time()).time(),
                             false,
                             "",
                             false));
         }
-        String time = Objects.requireNonNull(replicas.promotion(module)).point();
-        List<RecoveryPoint> points = store.points();
-        store.promote(
-                points.stream()
-                        .filter(each -> each.time().equals(time))
-                        .findFirst()
-                        .orElse(points.getFirst()));
+        if (Files.notExists(store.promoted())) {
+            store.promote(point(store, Objects.requireNonNull(replicas.promotion(module)).point()));
+        }
         keeper.updateStartBlock(plan);
         call.step("Starting %s on %s".formatted(site.name(), plan.node()));
         site.start();
@@ -82,10 +84,26 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
                         .formatted(plan.node(), address(plan), module));
     }
 
-    /** Whatever can fail here does so before the pair is stopped. */
-    private void prepare(SiteModule site, PointStore store, Call call)
+    /**
+     * @param time empty for the newest
+     */
+    private static RecoveryPoint point(PointStore store, String time)
             throws IOException, CommandFailed {
-        try (PointStore.Pin pin = store.pin(PointChoice.in(store, call))) {
+        return store.points().stream()
+                .filter(each -> time.isEmpty() || each.time().equals(time))
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new CommandFailed(
+                                        Code.NOT_FOUND,
+                                        "the recovery point of %s no longer exists"
+                                                .formatted(time)));
+    }
+
+    /** Whatever can fail here does so before the pair is stopped. */
+    private void prepare(SiteModule site, PointStore store, RecoveryPoint point, Call call)
+            throws IOException, CommandFailed {
+        try (PointStore.Pin pin = store.pin(point)) {
             site.install(pin.tree(), call);
         }
         try {
@@ -131,7 +149,7 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
                         .formatted(module, primaries.getFirst());
     }
 
-    private static String planLoss(RecoveryPoint point, Set<String> reachable, Call call)
+    private static String planLoss(RecoveryPoint point, Map<String, Condition> reachable, Call call)
             throws CommandFailed {
         String module = call.module();
         if (call.has(ReplicaOperations.PLANNED)) {
@@ -141,16 +159,32 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
                                     .formatted(module))
                     .advise("%s shows how much", "safekit replica promote --dry-run -m " + module);
         }
+        if (reachable.values().stream().anyMatch(each -> each.is(ModuleState.SECOND))) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            module
+                                    + " has a secondary, so it is still running or about to fail over")
+                    .advise(
+                            "wait for that or, to promote anyway, first run %s on the secondary",
+                            "safekit stop -m " + module);
+        }
         String age =
                 ReplicaState.age(
                         Math.max(0, System.currentTimeMillis() - point.epochMillis()) / 1000);
         return "The data is that of %s, which is %s old. Later changes will be missing.\n"
                         .formatted(point.time(), age)
+                + RestorePlan.naming("recovery point", point.time())
+                + (reachable.size() >= 2
+                        ? ""
+                        : "\n%s node of %s is reachable. %s"
+                                .formatted(
+                                        reachable.isEmpty() ? "Neither" : "Only one",
+                                        module,
+                                        TWO_SITES))
                 + (reachable.isEmpty()
-                        ? "Neither node of %s is reachable. If only the link has failed, it keeps running there until the link is back: make sure that no client uses it."
-                                .formatted(module)
-                        : "%s is not running on %s. If you can start it there, the promotion will lose nothing."
-                                .formatted(module, String.join(" or ", reachable)));
+                        ? ""
+                        : "\n%s is not running on %s. If you can start it there first, its newer data is kept."
+                                .formatted(module, String.join(" or ", reachable.keySet())));
     }
 
     private static String planResumption(Promotion earlier, Map<String, Condition> pair, Call call)
@@ -171,7 +205,8 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
                             "safekit replica failback -m " + call.module());
         }
         return "This undoes the failback to %1$s. Any changes that %1$s has made since will be missing."
-                .formatted(earlier.receiver());
+                        .formatted(earlier.receiver())
+                + (receiver == null ? "\nThat node is unreachable. " + TWO_SITES : "");
     }
 
     private String address(ReplicaPlan plan) throws IOException, CommandFailed {

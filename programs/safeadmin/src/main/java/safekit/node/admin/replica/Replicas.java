@@ -1,6 +1,7 @@
 package safekit.node.admin.replica;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,11 @@ import safekit.node.admin.platform.store.SharedEntries;
 
 /** The settings and promotions of replicas, among the entries that all nodes share. */
 record Replicas(SharedEntries entries) {
+    /**
+     * Unlike a removal, a new value also overrides a promotion that this node has never heard of.
+     */
+    private static final String ENDED = "ended ";
+
     /** None while the entries are unreadable, which status reports. */
     List<ReplicaVerdict> all() throws IOException {
         var all = new ArrayList<ReplicaVerdict>();
@@ -69,7 +75,21 @@ record Replicas(SharedEntries entries) {
     }
 
     void setPromotion(String module, @Nullable Promotion promotion) throws IOException {
-        entries.put(key(module, "promotion"), promotion == null ? null : Json.write(promotion));
+        entries.put(
+                key(module, "promotion"),
+                promotion == null ? ENDED + Instant.now() : Json.write(promotion));
+    }
+
+    /**
+     * The node to which a failback has returned while its peer was unreachable, until that peer
+     * knows it.
+     */
+    @Nullable String soleCopy(String module) throws IOException {
+        return entries.all().get(key(module, "sole"));
+    }
+
+    void setSoleCopy(String module, @Nullable String node) throws IOException {
+        entries.put(key(module, "sole"), node);
     }
 
     /**
@@ -87,7 +107,7 @@ record Replicas(SharedEntries entries) {
     private <T extends Record> @Nullable T read(Class<T> type, String module, String name)
             throws IOException {
         String json = entries.all().get(key(module, name));
-        return json == null ? null : Json.read(type, json);
+        return json == null || json.startsWith(ENDED) ? null : Json.read(type, json);
     }
 
     private static String key(String module, String name) {

@@ -290,6 +290,9 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
         Map<String, String> unreachable = replicas.entries().exchangeWithAll();
         ReplicaPlan plan = replicas.find(module);
         if (plan == null) {
+            if (call.has(ReplicaOperations.FORCE)) {
+                replicas.setPromotion(module, null);
+            }
             call.step(nodes.context().installed(call).name() + " has no replica");
             return;
         }

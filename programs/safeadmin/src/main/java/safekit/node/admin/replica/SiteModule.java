@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -78,21 +79,27 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
     }
 
     /**
-     * Installs the configuration of a recovery point. One that is installed stays, because the
-     * administrator may have corrected it.
+     * Installs the configuration of a recovery point. If the same one is installed, it stays,
+     * because the administrator may have corrected it.
      */
     void install(Path tree, Call call) throws IOException, CommandFailed {
         requireFreeName();
-        if (isInstalled()) {
+
+        Path archive = PointStore.archiveIn(tree, plan.module());
+        var origin = new Marker(home().userVar().resolve("replica.origin"));
+        String fingerprint =
+                UUID.nameUUIDFromBytes(Files.readAllBytes(archive)) + " " + Json.write(plan);
+        if (isInstalled() && fingerprint.equals(origin.read())) {
             return;
         }
-        Path archive = PointStore.archiveIn(tree, plan.module());
+        remove();
         String xml =
                 derive(
                         Objects.requireNonNull(
                                 ModuleArchive.file(archive, Path.of("conf/userconfig.xml"))),
                         call.environment());
         Files.createDirectories(home().userVar());
+        new Marker(home().userVar().resolve(MARKER)).set(Json.write(plan));
         block();
         nodes.run(
                 nodes.own(),
@@ -101,7 +108,7 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
                         .with(ModuleOperations.ARCHIVE, archive.toString())
                         .with(ModuleOperations.NEW_ID, plan.siteModuleId()));
         DurableFile.rewrite(home().userconfig(), xml.getBytes(StandardCharsets.UTF_8));
-        new Marker(home().userVar().resolve(MARKER)).set(Json.write(plan));
+        origin.set(fingerprint);
     }
 
     /** The userconfig.xml for the replica. Fails if it is invalid. */
