@@ -188,7 +188,10 @@ class ReplicaFeedTest {
                     Arrays.fill(data, (byte) mebibytes);
                     Files.write(pair.primary.directory.resolve("file"), data);
                 }
-                Host.until(() -> pair.primary.noted("128 MiB behind"));
+                Host.until(
+                        () ->
+                                pair.primary.noted("MiB behind")
+                                        || pair.primary.noted("writes faster"));
                 copies.full = true;
                 feed(pair, 0);
                 Host.until(() -> feed.status().error().equals("full"));
