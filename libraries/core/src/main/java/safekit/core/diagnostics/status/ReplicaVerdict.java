@@ -101,7 +101,7 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
     }
 
     private void correctMoved(Promotion moved, List<Verdict.Line> lines, List<Problem> problems) {
-        String active = moved.isReturned() ? plan.module() : plan.siteModule();
+        String active = moved.returned() ? plan.module() : plan.siteModule();
         problems.removeIf(
                 each ->
                         List.of(plan.module(), plan.siteModule()).contains(each.module())
@@ -129,14 +129,14 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
         boolean isDown =
                 lines.stream()
                         .anyMatch(line -> line.module().equals(active) && line.serving().isEmpty());
-        if (isDown || moved.isReturned()) {
+        if (isDown || moved.returned()) {
             problems.add(
                     ProblemCode.REPLICA_MOVE_INTERRUPTED
                             .problem()
                             .in(plan.module())
                             .about(moved.owner())
                             .with(isDown ? Severity.CRITICAL : Severity.WARNING)
-                            .fixedBy(fix(moved.isReturned() ? "failback" : "promote")));
+                            .fixedBy(fix(moved.returned() ? "failback" : "promote")));
         } else {
             problems.add(
                     ProblemCode.REPLICA_PROMOTED

@@ -46,12 +46,12 @@ record Failback(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
         if (!Consent.isGiven(call, describe(promotion, node))) {
             return;
         }
-        if (!promotion.isReturned()) {
+        if (!promotion.returned()) {
             transfer(promotion.returningTo(node), call);
         }
         replicas.exchange(node);
         call.step("Starting %s on %s".formatted(module, node));
-        if (!promotion.isReturned()
+        if (!promotion.returned()
                 || !Objects.requireNonNull(pair.get(node)).state().state().serves()) {
             nodes.stop(node, module);
             nodes.run(node, ControlOperations.PRIMFORCE.forModule(module));
@@ -71,7 +71,7 @@ record Failback(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
             throws CommandFailed {
         String module = call.module();
         String named =
-                promotion.isReturned()
+                promotion.returned()
                         ? promotion.receiver()
                         : call.text(ReplicaOperations.RECEIVER).strip();
         if (named.isEmpty() ? pair.isEmpty() : !pair.containsKey(named)) {
@@ -98,13 +98,13 @@ record Failback(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
     }
 
     private static String describe(Promotion promotion, String node) {
-        if (promotion.isReturned()) {
+        if (promotion.returned()) {
             return "%s has all the data already. This starts the application there."
                     .formatted(node);
         }
         return "This replaces the data on %s with that of %s, while the application keeps running.\n"
                         .formatted(node, promotion.plan().node())
-                + (promotion.isLossless()
+                + (promotion.lossless()
                         ? ""
                         : "What is overwritten there, including changes that never reached the replica, goes into a quarantine.\n")
                 + "Then the application is stopped, and started on %s. The other node resyncs, and %s is the replica again."
@@ -140,7 +140,7 @@ record Failback(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
                                 CommandFailed.require(
                                         Files.exists(site.home().flushed()),
                                         site.name() + " was started again meanwhile");
-                                replicas.setPromotion(plan.module(), promotion.returned());
+                                replicas.setPromotion(plan.module(), promotion.asReturned());
                                 keeper.updateStartBlock(plan);
                             });
         } catch (IOException | CommandFailed failed) {

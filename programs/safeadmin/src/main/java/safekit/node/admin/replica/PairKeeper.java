@@ -228,7 +228,7 @@ final class PairKeeper {
         // The peer may have gone on with the old data, and must never win a split brain against
         // this.
         new ResyncHandlers(context, restore.mirrors().records())
-                .beginOverwrite(module, !promotion.isLossless());
+                .beginOverwrite(module, !promotion.lossless());
         failbacks.ensure(
                 new Receivers.Order(
                         promotion.plan(),

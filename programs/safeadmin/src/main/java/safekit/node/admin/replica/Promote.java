@@ -62,7 +62,7 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
             replicas.exchange(primaries.getFirst());
         }
         keeper.stopReceiving(module);
-        if (earlier == null ? primaries.isEmpty() : earlier.isReturned()) {
+        if (earlier == null ? primaries.isEmpty() : earlier.returned()) {
             replicas.setPromotion(
                     module,
                     new Promotion(
@@ -192,7 +192,7 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
         CommandFailed.require(
                 !call.has(ReplicaOperations.AT),
                 "the replica is promoted already, so --at would discard data");
-        if (!earlier.isReturned()) {
+        if (!earlier.returned()) {
             return "The replica is promoted already, and keeps its data.";
         }
         Condition receiver = pair.get(earlier.receiver());

@@ -155,7 +155,7 @@ final class SiteKeeper {
             Path data = StoreVolume.of(plan).open().promoted();
             if (promotion != null && Files.exists(data)) {
                 site.mount(data);
-                mayStart = !promotion.isReturned();
+                mayStart = !promotion.returned();
             }
         } finally {
             if (mayStart) {

@@ -53,7 +53,7 @@ final class ModuleDestination implements Destination {
         return ReplicatedDirectories.open(rfs.directories(), rfs.acl(), trace)
                 .asCopy(
                         isIncremental,
-                        promotion.isLossless() || isIncremental
+                        promotion.lossless() || isIncremental
                                 ? Optional.empty()
                                 : Optional.of(quarantine(offer.directories())));
     }

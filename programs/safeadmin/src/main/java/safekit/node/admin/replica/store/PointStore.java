@@ -117,14 +117,8 @@ public record PointStore(Path root) {
         }
     }
 
-    /**
-     * Does nothing if there is promoted data already, because the application may have written to
-     * it.
-     */
     public void promote(RecoveryPoint point) throws IOException {
-        if (Files.notExists(promoted())) {
-            Tool.run("btrfs", "subvolume", "snapshot", of(point), promoted());
-        }
+        Tool.run("btrfs", "subvolume", "snapshot", of(point), promoted());
     }
 
     /** Turns the promoted data into a recovery point, from which the next catch-up starts. */
