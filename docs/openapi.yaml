@@ -4161,6 +4161,538 @@ paths:
                 type: string
         default:
           $ref: '#/components/responses/Problem'
+  /modules/{module}/replica/add:
+    post:
+      operationId: postModuleReplicaAdd
+      tags:
+      - maintenance
+      summary: Keep an asynchronous copy of a mirror on a third node, or change its settings
+      description: The application keeps running. Omitted settings stay as they are.
+      x-role: Admin
+      x-operation: replica add
+      x-command: safekit replica add NODE -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                node:
+                  type: string
+                  description: A node of the cluster that does not have the module
+                  examples:
+                  - example
+                store:
+                  type: string
+                  description: Where that node keeps the data; by default /var/safekit-replicas
+                size:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: The size of the file that holds the data if the directory is not on btrfs; by default half of the free space
+                address:
+                  type: array
+                  items:
+                    type: string
+                  description: The virtual IP address at that site, once for each of the module's; by default none, and clients use the node's address
+                set:
+                  type: array
+                  items:
+                    type: string
+                  description: A macro that has another value at that site; can be repeated
+                compression:
+                  type: string
+                  enum:
+                  - 'on'
+                  - 'off'
+                  description: Whether the data is compressed on the way; by default on
+                bandwidth:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: The most that is sent to the replica; by default 0, which is no limit
+                keep-hours:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: How many hourly recovery points to keep, at most 744; by default 48
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              required:
+              - node
+              additionalProperties: false
+            example:
+              node: example
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/replica/remove:
+    post:
+      operationId: postModuleReplicaRemove
+      tags:
+      - maintenance
+      summary: Stop copying a mirror to its replica
+      description: The recovery points stay on that node, unless you give --delete.
+      x-role: Admin
+      x-operation: replica remove
+      x-command: safekit replica remove -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                delete:
+                  type: boolean
+                  description: Also delete all recovery points
+                force:
+                  type: boolean
+                  description: Give up a promoted replica that is lost, so that the pair can start with its older data
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+                accept:
+                  type: array
+                  items:
+                    type: string
+                    enum:
+                    - data-loss
+                  description: The risks that you accept; the only one is data-loss
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/replica/list:
+    get:
+      operationId: getModuleReplicaList
+      tags:
+      - maintenance
+      summary: Show the replica of a mirror and its recovery points
+      x-role: Monitor
+      x-operation: replica list
+      x-command: safekit replica list -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ReplicaReport'
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/replica/prune:
+    post:
+      operationId: postModuleReplicaPrune
+      tags:
+      - maintenance
+      summary: Delete the recovery points before a time, except the newest one
+      x-role: Admin
+      x-operation: replica prune
+      x-command: safekit replica prune -m AM --before time
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                before:
+                  type: string
+                  description: A time in one of the forms of replica restore --at
+                  examples:
+                  - example
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+                accept:
+                  type: array
+                  items:
+                    type: string
+                    enum:
+                    - data-loss
+                  description: The risks that you accept; the only one is data-loss
+              required:
+              - before
+              additionalProperties: false
+            example:
+              before: example
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/replica/restore:
+    post:
+      operationId: postModuleReplicaRestore
+      tags:
+      - maintenance
+      summary: Restore a recovery point into its module or into a directory
+      description: Without --to it asks first, interrupts the application, and keeps the data that it replaces.
+      x-role: Admin
+      x-operation: replica restore
+      x-command: safekit replica restore -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                at:
+                  type: string
+                  description: Take the last recovery point up to this time, such as 14:05, "2027-01-03 14:05:30" or 20m for 20 minutes ago; by default the newest
+                point:
+                  type: string
+                  description: The exact time of a recovery point, which must exist; it overrides at
+                only:
+                  type: array
+                  items:
+                    type: string
+                  description: With --to, restore only this file or directory; can be repeated
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Replace the module's data without being asked
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/Done'
+                - $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/replica/promote:
+    post:
+      operationId: postModuleReplicaPromote
+      tags:
+      - maintenance
+      summary: Run the application on the replica
+      description: It says how old the data is, and asks. If the primary is reachable, nothing is lost.
+      x-role: Admin
+      x-operation: replica promote
+      x-command: safekit replica promote -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                at:
+                  type: string
+                  description: Take the last recovery point up to this time, such as 14:05, "2027-01-03 14:05:30" or 20m for 20 minutes ago; by default the newest
+                point:
+                  type: string
+                  description: The exact time of a recovery point, which must exist; it overrides at
+                planned:
+                  type: boolean
+                  description: Fail unless the primary can hand over all its data
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Carry out the plan without being asked
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/Done'
+                - $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/replica/failback:
+    post:
+      operationId: postModuleReplicaFailback
+      tags:
+      - maintenance
+      summary: Move the application from its promoted replica back to the pair
+      description: It shows its plan and asks. The data is copied while the application runs.
+      x-role: Admin
+      x-operation: replica failback
+      x-command: safekit replica failback -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                to:
+                  type: string
+                  description: The node that becomes primary; by default the one with the newest data
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Carry out the plan without being asked
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/Done'
+                - $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
   /modules/{module}/clean:
     post:
       operationId: postModuleClean
@@ -10296,6 +10828,10 @@ components:
           $ref: '#/components/schemas/ServiceList'
         failover:
           $ref: '#/components/schemas/FailoverEstimate'
+        replicas:
+          type: array
+          items:
+            $ref: '#/components/schemas/ReplicaState'
       required:
       - level
       - exit
@@ -12175,6 +12711,7 @@ components:
           - GIVEN_UP
           - ADDED_DIRECTORY
           - REPAIR
+          - FAILBACK
           - FIRST_RESYNC
         files:
           type: integer
@@ -12333,6 +12870,100 @@ components:
       - operation
       - module
       - arguments
+    ReplicaPlan:
+      type: object
+      properties:
+        module:
+          type: string
+        moduleId:
+          type: integer
+          format: int32
+        node:
+          type: string
+        directory:
+          type: string
+        compression:
+          type: boolean
+        megabits:
+          type: integer
+          format: int32
+        keepHours:
+          type: integer
+          format: int32
+        addresses:
+          type: array
+          items:
+            type: string
+        macros:
+          type: array
+          items:
+            type: string
+      required:
+      - module
+      - moduleId
+      - node
+      - directory
+      - compression
+      - megabits
+      - keepHours
+      - addresses
+      - macros
+    ReplicaReport:
+      type: object
+      properties:
+        module:
+          type: string
+        plan:
+          $ref: '#/components/schemas/ReplicaPlan'
+        state:
+          $ref: '#/components/schemas/ReplicaState'
+        store:
+          $ref: '#/components/schemas/ReplicaStore'
+        error:
+          type: string
+      required:
+      - module
+    ReplicaState:
+      type: object
+      properties:
+        module:
+          type: string
+        node:
+          type: string
+        state:
+          type: string
+        ageSeconds:
+          type: integer
+          format: int64
+        percent:
+          type: integer
+          format: int32
+        error:
+          type: string
+      required:
+      - module
+      - node
+      - state
+    ReplicaStore:
+      type: object
+      properties:
+        path:
+          type: string
+        totalBytes:
+          type: integer
+          format: int64
+        freeBytes:
+          type: integer
+          format: int64
+        points:
+          type: array
+          items:
+            type: string
+      required:
+      - path
+      - totalBytes
+      - freeBytes
+      - points
     ResourceHistory:
       type: object
       properties:
