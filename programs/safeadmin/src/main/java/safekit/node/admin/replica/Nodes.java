@@ -136,13 +136,11 @@ record Nodes(DaemonContext context) {
                             .with(Common.OUTPUT, null)
                             .with(Common.DETACH, null)
                             .with(Common.TERMINAL, null);
-            if (call.has(ReplicaOperations.AT) || call.has(ReplicaOperations.BEFORE)) {
-                // The other node may be in another time zone.
-                var time =
-                        call.has(ReplicaOperations.AT)
-                                ? ReplicaOperations.AT
-                                : ReplicaOperations.BEFORE;
-                plain = plain.with(time, PointChoice.past(call.get(time)).toString());
+            for (var time : List.of(ReplicaOperations.AT, ReplicaOperations.BEFORE)) {
+                if (plain.operation().parameters().contains(time) && call.has(time)) {
+                    // The other node may be in another time zone.
+                    plain = plain.with(time, PointChoice.past(call.get(time)).toString());
+                }
             }
             int code =
                     session.ask(
