@@ -40,6 +40,9 @@ class HandlersTest {
         noClasses()
                 .that()
                 .resideInAPackage("safekit.node.admin.*..")
+                .and()
+                // It is a process of its own.
+                .doNotHaveSimpleName("ReceiverMain")
                 .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS)
                 .check(NODE);
     }
