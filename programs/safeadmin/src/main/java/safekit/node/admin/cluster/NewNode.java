@@ -91,7 +91,8 @@ public record NewNode(InvitedNode invited, String address) {
 
     /**
      * The cluster.xml with the node in each lan in whose network it has an address; as it is when
-     * the node is in it.
+     * the node is in it. A node at another site is in none of those networks, and joins only the
+     * lan for commands.
      */
     String joined(String xml, ClusterConfig config, String node) throws CommandFailed {
         if (config.nodes().contains(node)) {
@@ -107,7 +108,9 @@ public record NewNode(InvitedNode invited, String address) {
                 found.put(lan.name(), there);
             }
         }
-        if (!missing.isEmpty()) {
+        if (found.isEmpty()) {
+            found.put(config.commandLan().name(), address);
+        } else if (!missing.isEmpty()) {
             throw new CommandFailed(
                     Code.INVALID_CONFIGURATION,
                     "%s has no address in the network of the lan %s: write it into cluster.xml by hand"
