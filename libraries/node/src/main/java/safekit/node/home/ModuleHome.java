@@ -89,6 +89,11 @@ public record ModuleHome(Home home, String name) {
         return userVar().resolve("replica.moved");
     }
 
+    /** Exists if this module runs the application of another one on its replica. */
+    public Path replicaSite() {
+        return userVar().resolve("replica.site");
+    }
+
     /** This file names the node that has the module's replica. */
     public Path replicaNode() {
         return userVar().resolve("replica.node");

@@ -75,10 +75,7 @@ public final class SiteConfig {
 
     private XmlElement adapt(XmlElement element) {
         if (element.name().equals("heart")) {
-            var heart =
-                    new XmlBuilder("heart", Source.NOWHERE)
-                            .set("timeout", TIMEOUT_MILLIS)
-                            .set("permanent_arp", "off");
+            var heart = new XmlBuilder("heart", Source.NOWHERE).set("timeout", TIMEOUT_MILLIS);
             heart.add("heartbeat", Source.NOWHERE).set("name", lan);
             return heart.build();
         }

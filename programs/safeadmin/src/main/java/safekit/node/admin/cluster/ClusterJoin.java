@@ -1,6 +1,7 @@
 package safekit.node.admin.cluster;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,11 +153,16 @@ record ClusterJoin(DaemonContext context, Call call, @Nullable Cluster now) {
     /** The commands that bring the new node its mirrors and all farms, and start them there. */
     private List<String> nextCommands(String node) throws IOException {
         var lines = new ArrayList<String>();
+        var promoted = new ArrayList<String>();
         for (String name : now == null ? List.<String>of() : context.modules().configured()) {
             ModuleConfig config = context.modules().readable(name);
             Mode mode = config == null ? null : config.mode();
             List<String> pair = PairFile.read(context.home().module(name)).nodes();
-            if (mode == Mode.MIRROR && pair.contains(node)) {
+            if (Files.exists(context.home().module(name).replicaSite())) {
+                promoted.add(
+                        "%s is a promoted replica. To move its application to new servers, see disaster.md in the manual"
+                                .formatted(name));
+            } else if (mode == Mode.MIRROR && pair.contains(node)) {
                 lines.add(
                         "    safekit -H %1$s -E %2$s && safekit -H %3$s second -m %2$s"
                                 .formatted(String.join(",", pair), name, node));
@@ -169,6 +175,7 @@ record ClusterJoin(DaemonContext context, Call call, @Nullable Cluster now) {
         if (!lines.isEmpty()) {
             lines.addFirst("To copy this node's modules to it, run:");
         }
+        lines.addAll(promoted);
         return lines;
     }
 }

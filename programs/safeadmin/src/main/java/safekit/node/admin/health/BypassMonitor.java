@@ -1,6 +1,7 @@
 package safekit.node.admin.health;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,11 +86,20 @@ public final class BypassMonitor implements ProblemBoard.Source {
         for (ReplicatedDirectory replicated : config.directories()) {
             String directory = replicated.directory();
             for (Bypasses.Bypass bypass : Bypasses.find(Path.of(directory), FuseMount.TYPE)) {
+                if (isReplicaStore(module, directory, bypass)) {
+                    continue;
+                }
                 var problem = new BypassProblem(module, directory, secondary(module, self));
                 found.add(describe(problem, bypass, mounts));
             }
         }
         return found;
+    }
+
+    /** A promoted replica has its directories bound from its store, which only root can enter. */
+    private boolean isReplicaStore(String module, String directory, Bypasses.Bypass bypass) {
+        return bypass.path().endsWith("/promoted" + directory)
+                && Files.exists(context.home().module(module).replicaSite());
     }
 
     private static Problem describe(

@@ -1,6 +1,7 @@
 package safekit.node.admin.health;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ import safekit.core.diagnostics.health.HealthCheck;
 import safekit.core.diagnostics.health.ModuleHealth;
 import safekit.core.diagnostics.health.NodeFacts;
 import safekit.core.diagnostics.problem.Language;
+import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.local.Refusal;
 import safekit.node.admin.platform.DaemonContext;
@@ -50,7 +52,8 @@ public record HealthChecker(DaemonContext context) {
         String self = context.cluster().required().ownNode();
         var tasks = new TimedTasks();
         var running = new ArrayList<TimedTasks.Running<ModuleHealth>>();
-        names.forEach(name -> running.add(tasks.start(name, WHOLE_CHECK, () -> check(name, true))));
+        names.forEach(
+                name -> running.add(tasks.start(name, WHOLE_CHECK, () -> checkForReport(name))));
         var results = new ArrayList<ModuleHealth>();
         for (TimedTasks.Running<ModuleHealth> each : running) {
             try {
@@ -63,6 +66,28 @@ public record HealthChecker(DaemonContext context) {
             }
         }
         return HealthReport.of(self, results, SuggestedCommands::parse, language);
+    }
+
+    /** A promoted replica gets no advice on redundancy, because it cannot have a second node. */
+    private ModuleHealth checkForReport(String module) throws IOException, CommandFailed {
+        if (!Files.exists(context.home().module(module).replicaSite())) {
+            return check(module, true);
+        }
+        ModuleHealth health = check(module, false);
+        var redundancy =
+                List.of(
+                        ProblemCode.NO_STANDBY,
+                        ProblemCode.SINGLE_NETWORK,
+                        ProblemCode.NO_PROTECTION);
+        return new ModuleHealth(
+                module,
+                health.nodes(),
+                health.results().stream()
+                        .filter(
+                                each ->
+                                        each.problem() == null
+                                                || !redundancy.contains(each.problem().code()))
+                        .toList());
     }
 
     /**
@@ -183,7 +208,9 @@ public record HealthChecker(DaemonContext context) {
             throws IOException {
         List<String> all = cluster.config().nodes();
         Farm farm = config.farm();
-        if (config.mode() == Mode.MIRROR) {
+        if (Files.exists(module.replicaSite())) {
+            return List.of(cluster.ownNode());
+        } else if (config.mode() == Mode.MIRROR) {
             List<String> pair = PairFile.read(module).nodes();
             boolean known = pair.contains(cluster.ownNode()) && all.containsAll(pair);
             return known ? all.stream().filter(pair::contains).toList() : all;

@@ -133,6 +133,12 @@ public record ModuleDelivery(DaemonContext context) {
             throws IOException, CommandFailed {
         var sessions = context.client().sessions(call);
         var modules = context.modules();
+        if (Files.exists(modules.required(module).replicaSite())
+                && !nodes.stream().allMatch(sessions::isHere)) {
+            throw CommandFailed.invalid(
+                            module + " is a promoted replica, which runs on this node only")
+                    .advise("apply its configuration with %s", "safekit config -m " + module);
+        }
         Delivery.Content content =
                 Delivery.Content.of(modules, modules.required(module), call.environment());
         try (var run = new Run(nodes, module, content, sessions, call, preparation)) {

@@ -1,6 +1,7 @@
 package safekit.node.admin.platform.table;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,6 +55,9 @@ public record KnownNodes(
     /** Like {@link #of(ModuleHome)}, with {@link #tables} that were read once for many modules. */
     public List<String> of(ModuleHome module, List<MemberTable> tables)
             throws IOException, CommandFailed {
+        if (Files.exists(module.replicaSite())) {
+            return List.of(cluster.required().ownNode());
+        }
         List<String> pair = PairFile.read(module).nodes();
         if (!pair.isEmpty()) {
             return pair;
