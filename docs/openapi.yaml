@@ -4535,6 +4535,93 @@ paths:
                 type: string
         default:
           $ref: '#/components/responses/Problem'
+  /modules/{module}/replica/drill:
+    post:
+      operationId: postModuleReplicaDrill
+      tags:
+      - maintenance
+      summary: Test that the application starts on the replica, from a recovery point
+      description: It runs in a sandbox without a network, while the replica keeps receiving. The exit code is 0 only if the drill has passed.
+      x-role: Admin
+      x-operation: replica drill
+      x-command: safekit replica drill -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                at:
+                  type: string
+                  description: Take the last recovery point up to this time, such as 14:05, "2027-01-03 14:05:30" or 20m for 20 minutes ago; by default the newest
+                point:
+                  type: string
+                  description: The exact time of a recovery point, which must exist; it overrides at
+                probe:
+                  type: string
+                  description: Probe with this shell command, which runs as root; needs the role Admin
+                seconds:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  default: 600
+                  description: How long the application may take to start and pass its probes, from 1 to 86400
+                language:
+                  type: string
+                  enum:
+                  - en
+                  - fr
+                  default: en
+                  description: The language of the problems
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/DrillReport'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
   /modules/{module}/replica/promote:
     post:
       operationId: postModuleReplicaPromote

@@ -96,6 +96,15 @@ public final class DrillOperations {
                     .with(Common.MODULE, VALUE, PROBE, Common.DRY_RUN_OPTION)
                     .add();
 
+    /**
+     * Runs an isolated drill of a stopped module. The value is a directory that has its data at the
+     * full paths.
+     */
+    public static final Operation<DrillReply> COPY =
+            SUBJECT.unauditedPeerAction("drill copy", DrillReply.class)
+                    .with(Common.MODULE, VALUE, PROBE, TIMEOUT, Common.DRY_RUN_OPTION)
+                    .add();
+
     /** Gives the other node the record of isolated drills. The value is that record as JSON. */
     public static final Operation<Done> RECORD =
             SUBJECT.unauditedPeerAction("drill record").with(Common.MODULE, VALUE).add();

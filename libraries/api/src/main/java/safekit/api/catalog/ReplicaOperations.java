@@ -12,6 +12,8 @@ import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.Role;
 import safekit.api.config.ArchivePiece;
+import safekit.api.drill.DrillReply;
+import safekit.api.drill.DrillReport;
 import safekit.api.replica.ReplicaReport;
 import safekit.api.replica.ReplicaState;
 import safekit.api.replica.ReplicaStore;
@@ -98,6 +100,13 @@ public final class ReplicaOperations {
                     .suggesting(Parameter.Suggestions.NODES)
                     .described(
                             "the node that becomes primary; by default the one with the newest data");
+    public static final Parameter<Integer> TIMEOUT =
+            DrillOperations.TIMEOUT
+                    .withDefault(600)
+                    .described(
+                            "how long the application may take to start and pass its probes, from 1 to 86400");
+    public static final Parameter<List<String>> OWNERS =
+            Parameter.list("owner").described("uid:name for each replicated directory");
     public static final Parameter<String> VALUE =
             Parameter.text("value").required().described("the request, as JSON");
 
@@ -168,6 +177,23 @@ public final class ReplicaOperations {
                             "get back the files of 14:05")
                     .add();
 
+    public static final Operation<DrillReport> DRILL =
+            SUBJECT.action("replica drill", Role.ADMIN, DrillReport.class)
+                    .summary(
+                            "test that the application starts on the replica, from a recovery point")
+                    .description(
+                            "It runs in a sandbox without a network, while the replica keeps receiving. The exit code is 0 only if the drill has passed.")
+                    .with(
+                            MODULE,
+                            AT,
+                            POINT,
+                            DrillOperations.PROBE,
+                            TIMEOUT,
+                            MonitoringOperations.PROBLEM_LANGUAGE)
+                    .is(Trait.USES_ENVIRONMENT)
+                    .example("safekit replica drill -m db --at 14:05", "test the data of 14:05")
+                    .add();
+
     public static final Operation<Done> PROMOTE =
             SUBJECT.action("replica promote", Role.ADMIN)
                     .summary("run the application on the replica")
@@ -191,6 +217,12 @@ public final class ReplicaOperations {
             SUBJECT.unauditedPeerAction("replica prepare", ReplicaStore.class)
                     .summary("check that this node can be the replica, and create its store")
                     .with(VALUE, SIZE)
+                    .add();
+
+    public static final Operation<DrillReply> SANDBOX =
+            SUBJECT.unauditedPeerAction("replica sandbox", DrillReply.class)
+                    .summary("run an isolated drill on a recovery point of this node")
+                    .with(MODULE, POINT, DrillOperations.PROBE, TIMEOUT)
                     .add();
 
     public static final Operation<Done> DISCARD =
@@ -228,7 +260,7 @@ public final class ReplicaOperations {
     public static final Operation<Done> RECEIVE =
             SUBJECT.unauditedPeerAction("replica receive")
                     .summary("let the promoted replica overwrite this node's data")
-                    .with(MODULE)
+                    .with(MODULE, OWNERS)
                     .add();
 
     private ReplicaOperations() {}

@@ -100,6 +100,14 @@ public record DrillReport(
                 drill, steps, findings.notes(drill.outcome()), Roles.RESTORED, findings, language);
     }
 
+    /** The report of an isolated drill on a replica. */
+    public static DrillReport ofPoint(
+            String time, Drill drill, SandboxFindings findings, Language language) {
+        var notes = new ArrayList<>(findings.notes(drill.outcome()));
+        notes.addFirst(SandboxFindings.pointNote(time));
+        return of(drill, begun(drill, language), notes, Roles.RESTORED, findings, language);
+    }
+
     private static List<Step> planned(Drill.Setup setup, List<DrillStep> steps, Language language) {
         return steps.stream()
                 .map(

@@ -37,6 +37,7 @@ public record Drill(
      *
      * @param id that of its job, which is the start time in milliseconds since 1970
      * @param coordinator the node that runs the job
+     * @param primary in a drill on a replica, that node, like {@code secondary}
      * @param address the virtual IP address, if the module has one
      * @param port what the probe connects to; null if it is the user's command
      * @param canary the path of the canary file, if a directory would replicate it

@@ -32,7 +32,10 @@ public enum DrillStep {
             case LOSS -> phrase("drill.step.loss", primary);
             case FAILBACK -> phrase("drill.step.failback", primary);
             case VERIFY -> phrase("drill.step.verify");
-            case SANDBOX -> phrase("isolated.step.sandbox", secondary);
+            case SANDBOX ->
+                    primary.equals(secondary)
+                            ? phrase("isolated.step.point", secondary)
+                            : phrase("isolated.step.sandbox", secondary);
             case START -> phrase("isolated.step.start");
             case CHECK -> phrase("isolated.step.check");
             case PROBE -> phrase("isolated.step.probe");

@@ -58,6 +58,11 @@ public record SandboxFindings(
                 : phrase("isolated.probe.script", probe);
     }
 
+    /** Names the recovery point of a drill on a replica. */
+    public static Text pointNote(String time) {
+        return phrase("isolated.note.point", time);
+    }
+
     public List<Text> notes(Outcome outcome) {
         if (outcome == Outcome.PLANNED || outcome == Outcome.RUNNING) {
             return List.of(phrase("isolated.note.plan"));

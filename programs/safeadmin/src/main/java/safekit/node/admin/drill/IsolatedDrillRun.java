@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.DrillOperations;
 import safekit.core.ha.drill.Drill;
 import safekit.core.ha.drill.IsolatedDrillFailure;
 import safekit.core.ha.drill.IsolatedDrillRecord;
 import safekit.core.ha.drill.PrimarySample;
+import safekit.core.ha.drill.SandboxFindings;
 import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.linux.concurrent.Poll;
@@ -24,22 +26,34 @@ import safekit.node.admin.platform.operation.Call;
 import safekit.node.order.BackupWords;
 
 /**
- * One isolated drill on the secondary: freezes the files, and watches the sandbox until it ends.
+ * One isolated drill on the secondary: freezes the files, and watches the sandbox until it ends. On
+ * a replica, it runs on a copy of the files, which needs no freeze.
  */
 final class IsolatedDrillRun {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(2);
 
     private final DaemonContext context;
-    private final IsolatedDrillStore store;
+    private final BiFunction<Drill, SandboxFindings, IsolatedDrillRecord> store;
+    private final String copy;
     private final Call call;
     private final Drill.Setup setup;
     private Progress progress;
     private volatile boolean preempted;
 
-    IsolatedDrillRun(DaemonContext context, IsolatedDrillStore store, Call call, Progress begun) {
+    /**
+     * @param copy the directory that has the data at its full paths; empty for the module's own
+     *     files
+     */
+    IsolatedDrillRun(
+            DaemonContext context,
+            BiFunction<Drill, SandboxFindings, IsolatedDrillRecord> store,
+            String copy,
+            Call call,
+            Progress begun) {
         this.context = context;
         this.store = store;
+        this.copy = copy;
         this.call = call;
         setup = begun.drill().setup();
         progress = begun;
@@ -55,10 +69,10 @@ final class IsolatedDrillRun {
     }
 
     IsolatedDrillRecord run() {
-        var _ = store.save(progress.drill(), progress.findings());
+        var _ = store.apply(progress.drill(), progress.findings());
         long usedMib = 0;
         try {
-            PrimarySample primary = askPrimary();
+            PrimarySample primary = copy.isEmpty() ? askPrimary() : PrimarySample.NONE;
             var sandbox = new Sandbox(context.home().module(module()), setup.timeoutSeconds());
             try {
                 watch(sandbox, primary);
@@ -80,7 +94,7 @@ final class IsolatedDrillRun {
                             IsolatedDrillFailure.inconclusive(
                                     setup, phrase("isolated.limit.error", e.toString())));
         }
-        return store.save(progress.drill(), progress.findings().withUsedMib(usedMib));
+        return store.apply(progress.drill(), progress.findings().withUsedMib(usedMib));
     }
 
     private PrimarySample askPrimary() throws IOException {
@@ -100,7 +114,7 @@ final class IsolatedDrillRun {
         }
     }
 
-    private void watch(Sandbox sandbox, PrimarySample primary) throws IOException, DrillStopped {
+    private void freeze(Sandbox sandbox) throws DrillStopped {
         int seconds = setup.timeoutSeconds() + Sandbox.OVERHEAD_SECONDS;
         String _ =
                 ask(
@@ -111,17 +125,27 @@ final class IsolatedDrillRun {
                                         seconds,
                                         true)
                                 .words());
+    }
+
+    private void watch(Sandbox sandbox, PrimarySample primary) throws IOException, DrillStopped {
+        if (copy.isEmpty()) {
+            freeze(sandbox);
+        }
         awaitFrozen(sandbox);
         try {
             sandbox.begin(
-                    setup, progress.findings().probes(), call.text(DrillOperations.PROBE), primary);
+                    setup,
+                    progress.findings().probes(),
+                    call.text(DrillOperations.PROBE),
+                    copy,
+                    primary);
             while (progress.isRunning()) {
                 Poll.pause(POLL);
                 Progress next = sandbox.progress().orElse(progress);
                 // A result counts only if the files were still frozen after it was written.
                 awaitFrozen(sandbox);
                 if (next.isRunning() && !next.equals(progress)) {
-                    var _ = store.save(next.drill(), next.findings());
+                    var _ = store.apply(next.drill(), next.findings());
                 }
                 Optional<Path> full =
                         next.drill().outcome() == Drill.Outcome.PASSED
@@ -153,7 +177,12 @@ final class IsolatedDrillRun {
                 throw new DrillStopped(
                         IsolatedDrillFailure.inconclusive(setup, phrase("isolated.limit.space")));
             }
-            BackupWords.State state = state(sandbox);
+            BackupWords.State state =
+                    copy.isEmpty()
+                            ? state(sandbox)
+                            : sandbox.isAlive()
+                                    ? BackupWords.State.FROZEN
+                                    : BackupWords.State.ENDED;
             if (state == BackupWords.State.ENDED) {
                 throw DrillStopped.interrupted(
                         phrase("isolated.killed", setup.secondary(), Sandbox.UNIT));
@@ -170,6 +199,9 @@ final class IsolatedDrillRun {
      */
     private void thaw(Sandbox sandbox) {
         sandbox.stop();
+        if (!copy.isEmpty()) {
+            return;
+        }
         try {
             Poll.until(CATCH_UP_TIMEOUT, POLL, () -> state(sandbox) == BackupWords.State.ENDED);
         } catch (DrillStopped alreadyThawed) {

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
@@ -83,6 +84,7 @@ final class IsolatedDrills {
 
     void register(Handlers handlers) {
         handlers.add(DrillOperations.SANDBOX, this::runHere);
+        handlers.add(DrillOperations.COPY, this::runOnCopy);
         handlers.add(
                 DrillOperations.SAMPLE,
                 call -> new DrillSample(SameApplication.sample(context.configured(call))));
@@ -161,14 +163,19 @@ final class IsolatedDrills {
                         .findFirst()
                         .orElseThrow(() -> new DrillStopped(DrillRefusals.unpaired(module)));
         boolean isPrimary = context.states().of(module).state() == ModuleState.PRIM;
+        return setup(call, config, isPrimary ? self : peer, isPrimary ? peer : self);
+    }
+
+    private Drill.Setup setup(Call call, ModuleConfig config, String primary, String secondary)
+            throws CommandFailed {
         JobSummary job = call.job();
         return new Drill.Setup(
                 job == null ? System.currentTimeMillis() : job.id(),
-                module,
+                call.module(),
                 call.author(),
-                self,
-                isPrimary ? self : peer,
-                isPrimary ? peer : self,
+                context.cluster().required().ownNode(),
+                primary,
+                secondary,
                 config.virtualAddresses().stream()
                         .map(each -> each.address().host())
                         .findFirst()
@@ -250,6 +257,28 @@ final class IsolatedDrills {
         if (!ScheduledDrills.isSecondary(context.states().of(module.name()))) {
             return refusal(DrillRefusals.unpaired(module.name()));
         }
+        return run(call, setup, "", store::save);
+    }
+
+    /** No record is kept, because the module exists only for this drill. */
+    private DrillReply runOnCopy(Call call) throws IOException, CommandFailed {
+        String self = context.cluster().required().ownNode();
+        String copy = call.text(DrillOperations.VALUE);
+        CommandFailed.require(copy.startsWith("/"), "the copy needs an absolute path");
+        return run(
+                call,
+                setup(call, ActiveConfig.read(context.configured(call)), self, self),
+                copy,
+                (drill, findings) -> IsolatedDrillRecord.after(null, drill, findings));
+    }
+
+    private DrillReply run(
+            Call call,
+            Drill.Setup setup,
+            String copy,
+            BiFunction<Drill, SandboxFindings, IsolatedDrillRecord> records)
+            throws IOException, CommandFailed {
+        ModuleHome module = context.configured(call);
         Optional<Text> obstacle =
                 IsolatedDrillRefusals.ofModule(ActiveConfig.read(module))
                         .or(() -> Sandbox.obstacle(module, setup.secondary()));
@@ -270,7 +299,7 @@ final class IsolatedDrills {
                     IsolatedDrillRecord.after(
                             null, Drill.planned(setup), SandboxFindings.planned(probes)));
         }
-        var run = new IsolatedDrillRun(context, store, call, Progress.begun(setup, probes));
+        var run = new IsolatedDrillRun(context, records, copy, call, Progress.begun(setup, probes));
         if (failoverDrills.unfinished().containsKey(module.name())
                 || !running.compareAndSet(null, run)) {
             return refusal(

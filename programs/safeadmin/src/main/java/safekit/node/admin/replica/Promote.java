@@ -51,6 +51,7 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
                         .formatted(plan.node(), plan.siteModule(), address(plan)))) {
             return;
         }
+        keeper.preemptDrill(module);
         keeper.reconcile(plan);
         var site = new SiteModule(nodes, plan);
         if (!site.isConfigured()) {

@@ -70,6 +70,7 @@ public final class ReplicaFeature implements Feature {
         var setup = new SetupHandlers(nodes, replicas, site, restore.mirrors());
         var transfer = new PointTransfer(nodes, replicas, restore);
         setup.register(handlers);
+        new PointDrill(nodes, replicas, site).register(handlers);
         handlers.add(ReplicaOperations.LIST, this::list);
         handlers.add(ReplicaOperations.STATE, pair::state);
         handlers.addAction(ReplicaOperations.HAND_OVER, pair::handOver);

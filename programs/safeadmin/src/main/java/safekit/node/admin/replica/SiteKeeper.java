@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -20,6 +22,7 @@ import safekit.core.diagnostics.status.ReplicaVerdict;
 import safekit.core.replication.replica.Promotion;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Poll;
 import safekit.node.admin.platform.supervision.ExclusiveWork;
 import safekit.node.admin.replica.store.PointStore;
 import safekit.node.admin.replica.store.Receivers;
@@ -33,6 +36,7 @@ import safekit.node.home.Home;
  */
 final class SiteKeeper {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration PREEMPTION_TIMEOUT = Duration.ofMinutes(2);
 
     private final Nodes nodes;
     private final Replicas replicas;
@@ -42,6 +46,9 @@ final class SiteKeeper {
     private final Map<String, ReplicaPlan> open = new ConcurrentHashMap<>();
 
     private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
+
+    /** The modules whose site module belongs to a drill, and whether that drill must end. */
+    private final Map<String, AtomicBoolean> drills = new ConcurrentHashMap<>();
 
     SiteKeeper(Nodes nodes, Replicas replicas) {
         this.nodes = nodes;
@@ -90,6 +97,55 @@ final class SiteKeeper {
         }
     }
 
+    /**
+     * Lends the site module to a drill until {@link #endDrill}. The result tells whether it is
+     * needed back.
+     */
+    BooleanSupplier beginDrill(ReplicaPlan plan) throws IOException, CommandFailed {
+        var preempted = new AtomicBoolean();
+        exclusively(
+                plan.module(),
+                () -> {
+                    replicas.requireNotPromoted(plan.module());
+                    if (drills.containsKey(plan.module())) {
+                        throw new CommandFailed(
+                                Code.BUSY,
+                                "another drill is running on the replica of " + plan.module());
+                    }
+                    reconcile(plan);
+                    if (new SiteModule(nodes, plan).isInstalled()) {
+                        throw new CommandFailed(
+                                        Code.CONFLICT,
+                                        plan.siteModule()
+                                                + " is left from an earlier attempt, and may have your edits")
+                                .advise(
+                                        "remove it with %s",
+                                        "safekit -H %s module uninstall -m %s"
+                                                .formatted(plan.node(), plan.siteModule()));
+                    }
+                    drills.put(plan.module(), preempted);
+                });
+        return preempted::get;
+    }
+
+    void endDrill(ReplicaPlan plan) throws IOException, CommandFailed {
+        try {
+            new SiteModule(nodes, plan).remove();
+        } finally {
+            drills.remove(plan.module());
+        }
+    }
+
+    /** Returns when the drill, if there is one, has removed its site module. */
+    void preemptDrill(String module) throws CommandFailed {
+        Optional.ofNullable(drills.get(module)).ifPresent(preempted -> preempted.set(true));
+        if (!Poll.until(
+                PREEMPTION_TIMEOUT, Duration.ofMillis(100), () -> !drills.containsKey(module))) {
+            throw new CommandFailed(Code.BUSY, "the drill of %s does not end".formatted(module))
+                    .advise("on the replica, run %s", "systemctl restart safeadmin");
+        }
+    }
+
     private ReentrantLock lockOf(String module) {
         return locks.computeIfAbsent(module, _ -> new ReentrantLock());
     }
@@ -114,12 +170,13 @@ final class SiteKeeper {
             return;
         }
         var site = new SiteModule(nodes, known);
-        if (site.isConfigured()) {
+        if (!drills.containsKey(module) && site.isConfigured()) {
             site.remove();
             StoreVolume.of(known).open().demote(System.currentTimeMillis());
         }
         ReplicaPlan plan = replicas.find(module);
         if (plan == null || !plan.node().equals(nodes.own())) {
+            preemptDrill(module);
             receivers.stop(module);
             setFirewall(module, null);
             StoreVolume.of(known).close();

@@ -25,6 +25,7 @@ import safekit.linux.file.DurableFile;
 import safekit.linux.mount.MountCalls;
 import safekit.linux.mount.MountTable;
 import safekit.node.admin.config.archive.ModuleArchive;
+import safekit.node.admin.platform.module.ChangeRecord;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
@@ -39,11 +40,11 @@ import safekit.node.home.ModuleHome;
  * the pair's.
  */
 record SiteModule(Nodes nodes, ReplicaPlan plan) {
-    private static final String MARKER = "replica.site";
+    private static final System.Logger LOG = System.getLogger(SiteModule.class.getName());
 
     /** The plan that this module was installed for; null for an ordinary module. */
     static @Nullable ReplicaPlan planOf(ModuleHome module) throws IOException {
-        String json = new Marker(module.userVar().resolve(MARKER)).read();
+        String json = new Marker(module.replicaSite()).read();
         return json == null ? null : Json.read(ReplicaPlan.class, json);
     }
 
@@ -99,7 +100,7 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
                                 ModuleArchive.file(archive, Path.of("conf/userconfig.xml"))),
                         call.environment());
         Files.createDirectories(home().userVar());
-        new Marker(home().userVar().resolve(MARKER)).set(Json.write(plan));
+        new Marker(home().replicaSite()).set(Json.write(plan));
         block();
         nodes.run(
                 nodes.own(),
@@ -158,7 +159,7 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
                                                 "userconfig.xml",
                                                 Files.readAllBytes(home().userconfig()))),
                                 call.environment()))) {
-            Files.createDirectories(directory);
+            new ChangeRecord(home()).createDirectories(directory);
         }
         String peer =
                 nodes.context().cluster().required().config().nodes().stream()
@@ -177,15 +178,23 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
      * Covers this node's own directories with those of the subvolume. Their files stay unchanged.
      */
     void mount(Path tree) throws IOException {
-        for (Path directory : directories()) {
-            if (!isCovered(directory)) {
-                Tool.run(
-                        "mount",
-                        "--bind",
-                        "--make-private",
-                        Path.of(tree.toString(), directory.toString()),
-                        directory);
-                Tool.run("mount", "--make-shared", directory);
+        try {
+            for (Path directory : directories()) {
+                if (!isCovered(directory)) {
+                    // With a private source, the module's mounts reach other namespaces, but not
+                    // the store.
+                    Tool.run("mount", "--bind", "--make-private", tree, tree);
+                    Tool.run(
+                            "mount",
+                            "--bind",
+                            Path.of(tree.toString(), directory.toString()),
+                            directory);
+                    Tool.run("mount", "--make-shared", directory);
+                }
+            }
+        } finally {
+            while (MountTable.read().top(tree) != null) {
+                MountCalls.detach(tree);
             }
         }
     }
@@ -239,6 +248,11 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
             unmount();
         }
         if (isInstalled()) {
+            try {
+                new ChangeRecord(home()).rollBack();
+            } catch (CommandFailed failed) {
+                LOG.log(System.Logger.Level.WARNING, "{0}: {1}", name(), failed.sentence());
+            }
             nodes.run(
                     nodes.own(),
                     ModuleOperations.UNINSTALL

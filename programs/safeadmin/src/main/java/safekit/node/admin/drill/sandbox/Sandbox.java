@@ -120,13 +120,25 @@ public final class Sandbox {
     }
 
     /** Call this once the module's files are frozen. */
-    public void begin(Drill.Setup setup, List<String> probes, String command, PrimarySample primary)
+    public void begin(
+            Drill.Setup setup,
+            List<String> probes,
+            String command,
+            String copy,
+            PrimarySample primary)
             throws IOException {
         Poll.until(
                 TIMEOUT, SandboxService.POLL, () -> Files.exists(files.exchange()) || !isAlive());
         SandboxMounts mounts = SandboxMounts.of(module);
         files.write(
-                new Request(setup, probes, command, mounts.missing(), mounts.overlaid(), primary));
+                new Request(
+                        setup,
+                        probes,
+                        command,
+                        copy,
+                        mounts.missing(),
+                        mounts.overlaid(),
+                        primary));
     }
 
     public Optional<Progress> progress() throws IOException {

@@ -27,11 +27,14 @@ public record SandboxFiles(Path top) {
      * What safeadmin asks for, once the files are frozen.
      *
      * @param command the user's probe; may be empty
+     * @param copy the directory that has the data at its full paths; empty for the module's own
+     *     files
      */
     public record Request(
             Drill.Setup setup,
             List<String> probes,
             String command,
+            String copy,
             List<String> missingMounts,
             List<String> overlaidMounts,
             PrimarySample primary) {}

@@ -124,7 +124,9 @@ public final class SandboxService {
             Path source = Path.of(each.directory()).toRealPath();
             var _ =
                     CopyOnWriteView.mount(
-                            source,
+                            request.copy().isEmpty()
+                                    ? source
+                                    : Path.of(request.copy(), each.directory()),
                             Files.createTempDirectory(FILES.scratch(), "data"),
                             Files.createDirectories(FILES.top().resolve("data" + source)));
             command.add((each.hasImage() ? "image=" : "data=") + source);

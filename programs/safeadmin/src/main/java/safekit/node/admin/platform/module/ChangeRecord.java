@@ -26,6 +26,24 @@ public record ChangeRecord(ModuleHome module) {
                 run(script("add").arguments(List.of("--lasting", "--file", file.toString(), text)));
     }
 
+    /** Creates a directory and its parents. A rollback removes those that are still empty. */
+    public void createDirectories(Path directory) throws IOException, CommandFailed {
+        if (Files.notExists(directory)) {
+            createDirectories(FileTree.parent(directory));
+            String _ =
+                    run(
+                            script("add")
+                                    .arguments(
+                                            List.of(
+                                                    "the new directory " + directory,
+                                                    "sh",
+                                                    "-c",
+                                                    "rmdir \"$0\" || true",
+                                                    directory.toString())));
+            Files.createDirectory(directory);
+        }
+    }
+
     /** Call this when init has made its last change. */
     public void finish() throws IOException, CommandFailed {
         String _ = run(script("finish"));
@@ -52,6 +70,13 @@ public record ChangeRecord(ModuleHome module) {
         report(
                 script("rollback").environment(values).directory(module.current().resolve("bin")),
                 reporter);
+    }
+
+    /** Undoes the changes of a module that was only temporary. */
+    public void rollBack() throws IOException, CommandFailed {
+        if (exists()) {
+            String _ = run(script("rollback"));
+        }
     }
 
     /** Lists the changes that remain, and saves each original beside its file. */

@@ -1,0 +1,164 @@
+package safekit.node.admin.replica;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import safekit.api.Arguments;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.DrillOperations;
+import safekit.api.catalog.ReplicaOperations;
+import safekit.api.drill.DrillReply;
+import safekit.api.drill.DrillReport;
+import safekit.api.replica.ReplicaStore;
+import safekit.core.diagnostics.problem.Problem;
+import safekit.core.diagnostics.problem.ProblemCodec;
+import safekit.core.ha.drill.Drill;
+import safekit.core.ha.drill.IsolatedDrillRecord;
+import safekit.core.replication.replica.ReplicaPlan;
+import safekit.linux.concurrent.PeriodicTask;
+import safekit.node.admin.config.archive.History;
+import safekit.node.admin.platform.link.NodeClient;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.ForwardingReporter;
+import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.replica.store.PointStore;
+import safekit.node.admin.replica.store.StoreVolume;
+import safekit.node.local.Reporter;
+
+/**
+ * {@code replica drill}: configures the site module as a promotion would, and runs it in the
+ * sandbox of isolated drills.
+ */
+record PointDrill(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
+    private static final System.Logger LOG = System.getLogger(PointDrill.class.getName());
+    private static final int MAX_TIMEOUT_SECONDS = 86_400;
+
+    /** More than the replica needs to configure the module and to build the sandbox. */
+    private static final Duration OVERHEAD = Duration.ofMinutes(15);
+
+    /** Lets a promotion end the drill as the departure of its caller would. */
+    private record Preemptible(Reporter target, BooleanSupplier preempted)
+            implements ForwardingReporter {
+        @Override
+        public boolean isAbandoned() {
+            return preempted.getAsBoolean() || target.isAbandoned();
+        }
+    }
+
+    void register(Handlers handlers) {
+        handlers.add(ReplicaOperations.DRILL, this::drill);
+        handlers.add(ReplicaOperations.SANDBOX, this::runHere);
+    }
+
+    private DrillReport drill(Call call) throws IOException, CommandFailed {
+        ReplicaPlan plan = replicas.required(call.module());
+        int seconds = call.get(ReplicaOperations.TIMEOUT);
+        CommandFailed.require(
+                seconds >= 1 && seconds <= MAX_TIMEOUT_SECONDS,
+                "the timeout must be from 1 to " + MAX_TIMEOUT_SECONDS + " seconds");
+        replicas.requireNotPromoted(plan.module());
+        ReplicaStore store =
+                nodes.ask(
+                        plan.node(),
+                        ReplicaOperations.POINTS.forModule(plan.module()),
+                        Nodes.QUERY_TIMEOUT);
+        String time = PointChoice.time(store.points(), call);
+        call.step("Starting the application in a sandbox on " + plan.node());
+        DrillReply reply = ask(plan.node(), time, call);
+        String refusal = reply.finding();
+        if (refusal != null) {
+            Problem problem = Objects.requireNonNull(ProblemCodec.parse(refusal));
+            throw new CommandFailed(Code.CONFLICT, problem.what(call.language()))
+                    .because(problem.cause(call.language()));
+        }
+        IsolatedDrillRecord result = Objects.requireNonNull(reply.sandbox());
+        if (result.drill().foundFault()) {
+            call.hint(
+                    "For the application's output, run on %s: journalctl -e -u safeadmin"
+                            .formatted(plan.node()));
+        }
+        // Every role can read the result of a job.
+        return DrillReport.ofPoint(
+                time, result.drill(), result.findings().withoutOutput(), call.language());
+    }
+
+    /** Closing the connection ends the drill. */
+    private DrillReply ask(String node, String time, Call call) throws IOException, CommandFailed {
+        var request =
+                withOptions(ReplicaOperations.SANDBOX.forModule(call.module()), call)
+                        .with(ReplicaOperations.POINT, time)
+                        .with(Common.USER, call.author());
+        var end = NodeClient.after(OVERHEAD.plusSeconds(call.get(ReplicaOperations.TIMEOUT)));
+        try (var watch =
+                new PeriodicTask(
+                        "replica drill",
+                        Duration.ofSeconds(1),
+                        () -> {
+                            if (call.isAbandoned()) {
+                                end.complete(null);
+                            }
+                        })) {
+            watch.start();
+            return nodes.context().client().ask(node, request, call::request, end);
+        }
+    }
+
+    private static Arguments<DrillReply> withOptions(Arguments<DrillReply> request, Call call) {
+        return request.with(DrillOperations.PROBE, call.find(DrillOperations.PROBE))
+                .with(ReplicaOperations.TIMEOUT, call.get(ReplicaOperations.TIMEOUT));
+    }
+
+    /**
+     * The history may have the administrator's edits from an earlier promotion, which drills must
+     * not push out.
+     */
+    private void configureWithoutHistory(SiteModule site, Call call)
+            throws IOException, CommandFailed {
+        var history = new History(nodes.context().home());
+        var earlier = history.saved(site.home());
+        site.configure(call);
+        for (var each : history.saved(site.home())) {
+            if (!earlier.contains(each)) {
+                Files.delete(each.archive());
+            }
+        }
+    }
+
+    private DrillReply runHere(Call call) throws IOException, CommandFailed {
+        ReplicaPlan plan = replicas.required(call.module());
+        PointStore store = StoreVolume.of(plan).open();
+        var site = new SiteModule(nodes, plan);
+        BooleanSupplier preempted = keeper.beginDrill(plan);
+        try (PointStore.Pin pin = store.pin(PointChoice.in(store, call))) {
+            site.install(pin.tree(), call);
+            configureWithoutHistory(site, call);
+            var request =
+                    withOptions(DrillOperations.COPY.forModule(site.name()), call)
+                            .with(DrillOperations.VALUE, pin.tree().toString());
+            DrillReply reply =
+                    nodes.context()
+                            .handlers()
+                            .invoke(request, call.reportingTo(new Preemptible(call, preempted)));
+            if (preempted.getAsBoolean()) {
+                throw new CommandFailed(
+                        Code.CANCELLED,
+                        "the drill was ended, because the replica is being promoted or removed");
+            }
+            IsolatedDrillRecord result = reply.sandbox();
+            if (result != null && result.drill().outcome() != Drill.Outcome.PASSED) {
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "output of the drill of {0}:\n{1}",
+                        site.name(),
+                        String.join("\n", result.findings().output()));
+            }
+            return reply;
+        } finally {
+            keeper.endDrill(plan);
+        }
+    }
+}
