@@ -20,6 +20,7 @@ import safekit.core.replication.replica.ReplicaPlan;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.node.admin.platform.operation.Call;
+import safekit.node.setup.ActiveConfig;
 
 /**
  * {@code replica failback}, on the replica. The site module feeds a node of the pair just as the
@@ -60,6 +61,11 @@ record Failback(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
         call.step(
                 "%s runs on %s again. Direct its clients back to that site."
                         .formatted(module, node));
+        if (!promotion.lossless()) {
+            call.step(
+                    "If %s had changes after %s, they are in a quarantine: safekit -H %s quarantine list -m %s"
+                            .formatted(node, promotion.point(), node, module));
+        }
         pair.remove(node);
         if (pair.isEmpty()) {
             replicas.setSoleCopy(module, node);
@@ -125,7 +131,13 @@ record Failback(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
         feed.end();
         replicas.setPromotion(plan.module(), promotion);
         replicas.exchange(node);
-        nodes.run(node, ReplicaOperations.RECEIVE.forModule(plan.module()));
+        nodes.run(
+                node,
+                ReplicaOperations.RECEIVE
+                        .forModule(plan.module())
+                        .with(
+                                ReplicaOperations.OWNERS,
+                                SetupHandlers.owners(ActiveConfig.read(site.home()))));
         try {
             call.step("Copying the data to " + node);
             feed.sendTo(node, nodes.port(node, plan.module()), plan);

@@ -57,6 +57,9 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
         handlers.add(ReplicaOperations.PREPARE, this::prepare);
         handlers.addAction(ReplicaOperations.REMOVE, this::remove);
         handlers.addAction(ReplicaOperations.DISCARD, this::discard);
+        handlers.guard(
+                ReplicaOperations.RECEIVE,
+                call -> requireSameUids(given(call, ReplicaOperations.OWNERS, List.of())));
         handlers.add(ReplicaOperations.POINTS, call -> describe(replicas.required(call.module())));
     }
 
@@ -199,13 +202,19 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
                 "--store must be outside the replicated directories");
     }
 
-    private ReplicaStore prepareThere(ReplicaPlan plan, ModuleConfig config, Call call)
-            throws IOException, CommandFailed {
+    /** Those of the replicated directories, as {@code uid:name}. */
+    static List<String> owners(ModuleConfig config) throws IOException {
         var owners = new ArrayList<String>();
         for (Path directory : FreedDirectories.of(config)) {
             int uid = (Integer) Files.getAttribute(directory, "unix:uid");
             owners.add(uid + ":" + Accounts.user(uid));
         }
+        return owners;
+    }
+
+    private ReplicaStore prepareThere(ReplicaPlan plan, ModuleConfig config, Call call)
+            throws IOException, CommandFailed {
+        List<String> owners = owners(config);
         var request =
                 ReplicaOperations.PREPARE
                         .arguments()
@@ -234,9 +243,7 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
         for (String address : plan.addresses()) {
             requireLocalNetwork(Objects.requireNonNull(IpAddress.parse(address)));
         }
-        for (String owner : wanted.owners) {
-            requireSameUid(owner.split(":", 2)[1], owner.split(":", 2)[0]);
-        }
+        requireSameUids(wanted.owners);
         site.exclusively(plan.module(), () -> StoreVolume.of(plan).prepare(size));
         return describe(plan);
     }
@@ -257,6 +264,12 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
                                                 .network(each.prefixLength())
                                                 .equals(address.network(each.prefixLength()))),
                 address + " is in none of its networks");
+    }
+
+    private static void requireSameUids(List<String> owners) throws IOException, CommandFailed {
+        for (String owner : owners) {
+            requireSameUid(owner.split(":", 2)[1], owner.split(":", 2)[0]);
+        }
     }
 
     /**
