@@ -34,8 +34,9 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
         Promotion earlier = replicas.promotion(module);
         PointStore store = StoreVolume.of(plan).open();
         List<String> primaries =
-                pair.keySet().stream()
-                        .filter(node -> pair.get(node).state().state().serves())
+                pair.entrySet().stream()
+                        .filter(each -> each.getValue().state().state().serves())
+                        .map(Map.Entry::getKey)
                         .toList();
         RecoveryPoint chosen = PointChoice.in(store, call);
         String summary =
