@@ -189,6 +189,7 @@ soak: prepare-test $(BUILT)
 	$(LONG_LAB) -Dtest='FaultOn*Test' -Dfaults.async=second
 	$(LONG_LAB) -Dtest=DiskFaultTest -Dfaults.cells='.*'
 	$(LONG_LAB) -Dtest=WitnessTest -Dwitness.rounds=50
+	$(LONG_LAB) -Dtest=ReplicaFaultsTest -Dreplica.rounds=50
 	packaging/prepare bucket
 	$(LONG_LAB) -Dtest='ArbiterPostgresTest,BucketPostgresTest,OffSiteBackupTest' -Darbiter.rounds=30 -Dbackup.rounds=20
 	$(MAKE) days KIND=directory

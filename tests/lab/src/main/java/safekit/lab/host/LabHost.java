@@ -215,6 +215,11 @@ public final class LabHost {
         }
     }
 
+    /** Limits what the host receives on a lan to this many Mbit/s, until its next power-off. */
+    public void limitBandwidth(Lan lan, int megabits) {
+        network.limit(lan, identity.number(), megabits);
+    }
+
     /** Stops one process, as if it hung; {@code pid} is its id inside the host. */
     public void hang(long pid) {
         signal("STOP", pid);

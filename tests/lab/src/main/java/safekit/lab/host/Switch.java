@@ -64,6 +64,13 @@ final class Switch {
         }
     }
 
+    void limit(Lan lan, int number, int megabits) {
+        String command =
+                "tc -n %s qdisc replace dev %s root tbf rate %dmbit burst 128kb latency 100ms"
+                        .formatted(namespace.name(), lan.port(number), megabits);
+        Shell.must(command.split(" ", -1));
+    }
+
     synchronized void add(List<Cut> more) {
         cuts.addAll(more);
         install();

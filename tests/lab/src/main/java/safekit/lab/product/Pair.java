@@ -147,6 +147,10 @@ public final class Pair implements AutoCloseable {
         return third();
     }
 
+    public boolean hasThird() {
+        return cluster.size() > 2;
+    }
+
     public Node third() {
         return cluster.get(2);
     }

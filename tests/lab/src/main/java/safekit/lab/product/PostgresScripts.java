@@ -52,8 +52,13 @@ public final class PostgresScripts {
 
     /** Replaces the scripts of the module, which must be stopped and configured afterwards. */
     public static void installOn(Node node) {
-        node.script("start_prim", START);
-        node.script("stop_prim", STOP);
+        installOn(node, "", "");
+    }
+
+    /** As {@link #installOn(Node)}, with commands that follow the server's start and its stop. */
+    public static void installOn(Node node, String afterStart, String afterStop) {
+        node.script("start_prim", START + afterStart);
+        node.script("stop_prim", STOP + afterStop);
     }
 
     /**

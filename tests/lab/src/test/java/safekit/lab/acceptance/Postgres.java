@@ -49,7 +49,7 @@ final class Postgres implements Database, AutoCloseable {
      * Adds up all balances in one snapshot. That reads the whole table, so damaged pages are found
      * too.
      */
-    private static final String BALANCES =
+    static final String BALANCES =
             """
             select accounts = tellers and tellers = branches and branches = history from
               (select sum(abalance) accounts from pgbench_accounts) a,
