@@ -61,6 +61,11 @@ public record Postgres(Path data, int port) {
                 "PGOPTIONS='%s' pgbench -n -r -c %d -T %d".formatted(options, clients, seconds));
     }
 
+    /** Runs the TPC-B load with this many transactions per second. */
+    public String[] pgbenchAtRate(int clients, int seconds, int rate) {
+        return line("", "pgbench -n -c %d -T %d -R %d".formatted(clients, seconds, rate));
+    }
+
     /** Stops the server without a checkpoint, if it runs. */
     public String[] discard() {
         return line("", "if pg_ctl status; then pg_ctl stop -m immediate; fi");

@@ -27,6 +27,7 @@ public final class Main {
                     new FootprintArea(),
                     new NetworkArea(),
                     new OutageArea(),
+                    new ReplicaArea(),
                     new ReplicationArea(),
                     new ResyncArea(),
                     ScriptArea.SCALE,
