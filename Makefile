@@ -194,6 +194,7 @@ soak: prepare-test $(BUILT)
 	$(LONG_LAB) -Dtest='ArbiterPostgresTest,BucketPostgresTest,OffSiteBackupTest' -Darbiter.rounds=30 -Dbackup.rounds=20
 	$(MAKE) days KIND=directory
 	$(MAKE) days KIND=image
+	$(MAKE) days REPLICA=1 DAYS=50 PAIRS=2
 	$(LONG_LAB) -Dtest=ManyServersTest -Dfarm.servers=8
 	$(LONG_LAB) -Dtest=ManyModulesTest -Dmodules.count=32
 	$(LONG_LAB) -Dtest=SteadyTest -Dsteady.minutes=$(or $(MINUTES),45)
@@ -220,7 +221,7 @@ endurance: prepare-test $(BUILT)
 days: prepare-test $(BUILT)
 	mvn -B -pl tests/lab test -Pacceptance -Dtest=AdministratorTest -Dadmin.length=30 -Dadmin.kind=$(or $(KIND),directory) \
 	    -Dadmin.seed=$(or $(SEED),1) -Dadmin.days=$(or $(DAYS),500) -Dadmin.only=$(ONLY) \
-	    -Dadmin.pairs=$(or $(PAIRS),5) -Dadmin.attempts=$(or $(ATTEMPTS),60)
+	    -Dadmin.pairs=$(or $(PAIRS),5) -Dadmin.attempts=$(or $(ATTEMPTS),60) $(REPLICA:%=-Dadmin.replica=true)
 
 classes:
 	$(MVN) compile -pl tests/sim -am

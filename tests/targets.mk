@@ -9,7 +9,7 @@ suites.test-all = all $(ARGS)
 suites.test-extended = 'unit/*-extended' safety $(ARGS)
 suites.unit = unit $(UNIT_OPTIONS)
 suites.lab = $(patsubst %,'lab/%',$(subst $(comma), ,$(or $(TEST),*Test))) $(LAB_OPTIONS) \
-    $(SEED:%=-Dadmin.seed=%) $(ACTS:%=-Dadmin.acts=%) $(KIND:%=-Dadmin.kind=%)
+    $(SEED:%=-Dadmin.seed=%) $(ACTS:%=-Dadmin.acts=%) $(KIND:%=-Dadmin.kind=%) $(REPLICA:%=-Dadmin.replica=true)
 suites.stories = $(or $(foreach name,$(notdir $(STORY)),'stories/$(basename $(basename $(name)))$(if $(suffix $(name)),,*)'),console)
 suites.test-site = stories/site
 suites.test-bucket = 'lab/Bucket*' backups stories/bucket

@@ -71,7 +71,18 @@ record Act(int number, Kind kind, int node, int choice, boolean both, Then then)
         STRAY_WRITER(false),
         BACKUP(false),
         /** Restores the day's latest backup into the module. Without one, it takes one first. */
-        RESTORE(true);
+        RESTORE(true),
+        /** Adds the replica, or changes one of its settings. */
+        REPLICA_ADD(false),
+        REPLICA_REMOVE(false),
+        REPLICA_LIST(false),
+        REPLICA_PRUNE(false),
+        REPLICA_POWER_CYCLE(false),
+        REPLICA_RESTORE_FILES(false),
+        /** Takes the application back to a recent recovery point. */
+        REPLICA_RESTORE(true),
+        /** A planned promotion, and the failback. */
+        REPLICA_MOVE(true);
 
         private final boolean disturbs;
 
@@ -106,7 +117,9 @@ record Act(int number, Kind kind, int node, int choice, boolean both, Then then)
                         CHANGE_CLUSTER_AND_RESTART,
                         RESTART_DAEMON,
                         REBOOT,
-                        RESTORE ->
+                        RESTORE,
+                        REPLICA_RESTORE,
+                        REPLICA_MOVE ->
                         true;
                 default -> false;
             };
@@ -115,6 +128,11 @@ record Act(int number, Kind kind, int node, int choice, boolean both, Then then)
         /** Whether {@link Storage} carries it out. */
         boolean isAboutStorage() {
             return EnumSet.range(SLOW_LINK, RESTORE).contains(this);
+        }
+
+        /** Whether {@link ReplicaActs} carries it out. */
+        boolean isAboutReplica() {
+            return EnumSet.range(REPLICA_ADD, REPLICA_MOVE).contains(this);
         }
 
         /** The act in words. */

@@ -92,18 +92,21 @@ final class Backups {
     /** Restores the latest backup into the module, then reads and deletes the previous data. */
     Outcome restore(Node primary) {
         Backup backup = Objects.requireNonNull(latest);
-        String newer = "replicated/newer-than-%s-1".formatted(backup.id());
+        return restore(primary, "backup restore " + backup.id(), backup.begun());
+    }
+
+    /** The same with any command that restores data which is no older than {@code begun}. */
+    Outcome restore(Node primary, String command, long begun) {
+        String newer = "replicated/newer-than-%s-1".formatted(begun);
         Outcome _ = primary.sh(": >" + newer);
         Outcome restored =
-                primary.sh(
-                        "safekit/safekit backup restore %s --yes -m %s"
-                                .formatted(backup.id(), NotesModule.NAME));
+                primary.sh("safekit/safekit %s --yes -m %s".formatted(command, NotesModule.NAME));
         for (String kept :
                 primary.sh("ls -d safekit-restore-*/replaced$PWD/replicated")
                         .out()
                         .lines()
                         .toList()) {
-            rollbacks.add(new Rollback(backup.begun(), System.nanoTime()));
+            rollbacks.add(new Rollback(begun, System.nanoTime()));
             keptNotes.append(data.notesOfCopy(primary, kept));
             writers.excuse(data.filesOfCopy(primary, kept));
         }

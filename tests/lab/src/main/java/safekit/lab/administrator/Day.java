@@ -3,6 +3,7 @@ package safekit.lab.administrator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** Draws what an administrator does on one day. The same seed gives the same day. */
 final class Day {
@@ -14,9 +15,14 @@ final class Day {
      */
     private static final int MORNING = 8;
 
-    private static final List<Act.Kind> ALL = List.of(Act.Kind.values());
+    private static final List<Act.Kind> ABOUT_PAIR =
+            Stream.of(Act.Kind.values()).filter(kind -> !kind.isAboutReplica()).toList();
+    private static final List<Act.Kind> ABOUT_REPLICA =
+            Stream.of(Act.Kind.values()).filter(Act.Kind::isAboutReplica).toList();
     private static final List<Act.Kind> ABOUT_DATA =
-            ALL.stream().filter(kind -> kind.isAboutStorage() || kind.isPlannedStop()).toList();
+            ABOUT_PAIR.stream()
+                    .filter(kind -> kind.isAboutStorage() || kind.isPlannedStop())
+                    .toList();
 
     private Day() {}
 
@@ -26,13 +32,35 @@ final class Day {
         var acts = new ArrayList<Act>();
         for (int number = 1; number <= count; number++) {
             Act.Kind kind =
-                    oneOf(number <= MORNING && random.nextBoolean() ? ABOUT_DATA : ALL, random);
+                    oneOf(
+                            number <= MORNING && random.nextBoolean() ? ABOUT_DATA : ABOUT_PAIR,
+                            random);
             int node = random.nextInt(2);
             int choice = random.nextInt(CHOICES);
             boolean both = random.nextInt(4) == 0 && kind.isOrder();
             Act.Then drawn = oneOf(List.of(Act.Then.values()), random);
             Act.Then then = kind == Act.Kind.CHANGE_CLUSTER_AND_RESTART ? Act.Then.LOOKS : drawn;
             acts.add(new Act(number, kind, node, choice, both, then));
+        }
+        return List.copyOf(acts);
+    }
+
+    /** The same day, with half of its acts replaced by those of a replica. */
+    static List<Act> withReplica(long seed, int count) {
+        SplittableRandom random = new SplittableRandom(seed).split();
+        var acts = new ArrayList<Act>();
+        for (Act act : of(seed, count)) {
+            Act.Kind kind = oneOf(ABOUT_REPLICA, random);
+            acts.add(
+                    random.nextBoolean()
+                            ? act
+                            : new Act(
+                                    act.number(),
+                                    kind,
+                                    act.node(),
+                                    act.choice(),
+                                    false,
+                                    act.then()));
         }
         return List.copyOf(acts);
     }

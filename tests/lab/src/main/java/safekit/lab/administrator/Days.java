@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import safekit.lab.host.Lab;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 import safekit.lab.product.Pair;
@@ -16,6 +17,7 @@ import safekit.lab.product.Pair;
 public final class Days implements AutoCloseable {
     private final NotesModule module;
     private final int attempts;
+    private final boolean hasReplica;
     private Pair pair;
     private Desk desk;
     private boolean spoilt;
@@ -26,16 +28,17 @@ public final class Days implements AutoCloseable {
      *
      * @param attempts how many shorter days may be tried after one that went wrong
      */
-    public Days(NotesModule module, int attempts) {
+    public Days(NotesModule module, int attempts, boolean hasReplica) {
+        this.hasReplica = hasReplica;
         this.module = module;
         this.attempts = attempts;
-        this.pair = newPair(module);
+        this.pair = newPair(module, hasReplica);
         this.desk = new Desk(pair);
     }
 
     /** One at a time, because an installation keeps the processors busy. */
-    private static synchronized Pair newPair(NotesModule module) {
-        Pair opened = Pair.open(module);
+    private static synchronized Pair newPair(NotesModule module, boolean hasReplica) {
+        Pair opened = hasReplica ? Pair.openWithThird(module, Lab.open()) : Pair.open(module);
         opened.nodes().forEach(Node::shareJava);
         Backups.setUp(opened);
         return opened;
@@ -46,7 +49,7 @@ public final class Days implements AutoCloseable {
      * does.
      */
     public Optional<String> day(long seed, int count) {
-        return play(seed, Day.of(seed, count));
+        return play(seed, draw(seed, count));
     }
 
     /** Runs only some acts of a day, named by their numbers. */
@@ -54,7 +57,11 @@ public final class Days implements AutoCloseable {
         int last = Collections.max(numbers);
         return play(
                 seed,
-                Day.of(seed, last).stream().filter(act -> numbers.contains(act.number())).toList());
+                draw(seed, last).stream().filter(act -> numbers.contains(act.number())).toList());
+    }
+
+    private List<Act> draw(long seed, int count) {
+        return hasReplica ? Day.withReplica(seed, count) : Day.of(seed, count);
     }
 
     private Optional<String> play(long seed, List<Act> acts) {
@@ -70,7 +77,10 @@ public final class Days implements AutoCloseable {
             }
             return Optional.empty();
         }
-        System.out.println(report(seed, acts, trial, violation) + pair.describe());
+        System.out.println(
+                report(seed, acts, trial, violation)
+                        + pair.describe()
+                        + (hasReplica ? pair.third().describe() : ""));
         List<Act> least =
                 new Shrinker<Act>(part -> !onNewHosts(part).isEmpty(), attempts).shrink(acts);
         return Optional.of(report(seed, least, trial, violation));
@@ -118,7 +128,7 @@ public final class Days implements AutoCloseable {
     private void open() {
         pair.close();
         changed = false;
-        pair = newPair(module);
+        pair = newPair(module, hasReplica);
         desk = new Desk(pair);
     }
 

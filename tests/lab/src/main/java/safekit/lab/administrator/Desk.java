@@ -130,8 +130,16 @@ final class Desk {
         return layouts.getOrDefault(node.name(), Layout.FIRST);
     }
 
-    /** Copies the cluster of a node, with its key, to the other node and applies it there. */
+    /** Copies the cluster of a node, with its key, to the other nodes and applies it there. */
     Outcome carryCluster(Node from, Node to) {
+        Outcome applied = copyCluster(from, to);
+        if (pair.hasThird()) {
+            copyCluster(from, pair.third()).orThrow();
+        }
+        return applied;
+    }
+
+    private Outcome copyCluster(Node from, Node to) {
         Path zip = to.host().disk().resolve("cluster.zip");
         copy(from.host().path(from.safevar().resolve("cluster/cluster.zip")), to.host().path(zip));
         layouts.put(to.name(), layout(from));

@@ -15,7 +15,7 @@ import safekit.lab.product.Pair;
 record Layout(Set<Change> changes) {
     static final Layout FIRST = new Layout(Set.of());
 
-    /** The number of a third machine, which is in the cluster but was never switched on. */
+    /** The number of a third machine. Unless it is a replica, it is never switched on. */
     private static final int THIRD = 3;
 
     /** The spare address of the first node has this number, that of the second node the next. */
@@ -99,7 +99,7 @@ record Layout(Set<Change> changes) {
             for (int index : changes.contains(Change.ORDER) ? List.of(1, 0) : List.of(0, 1)) {
                 text.append(line(pair.nodes().get(index), index, lan));
             }
-            if (changes.contains(Change.THIRD_NODE)) {
+            if (pair.hasThird() || changes.contains(Change.THIRD_NODE)) {
                 text.append(line("node" + THIRD, lan.address(THIRD)));
             }
             text.append(" </lan>\n");

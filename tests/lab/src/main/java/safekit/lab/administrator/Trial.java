@@ -49,6 +49,7 @@ final class Trial {
     private final Writers writers = new Writers();
     private final Backups backups;
     private final Storage storage;
+    private final ReplicaActs replica;
     private final Isolation isolation = new Isolation();
     private final List<String> diary = new ArrayList<>();
     private final Duration timeout;
@@ -82,6 +83,7 @@ final class Trial {
         this.backups = new Backups(data, writers);
         this.storage = new Storage(pair, situation, data, writers, backups);
         this.administrator = new Administrator(pair, desk, situation, storage);
+        this.replica = new ReplicaActs(pair, situation, data, backups);
         this.timeout = module.timeout();
         // A silent node is noticed and asked once more; then the application must start.
         this.takeover = timeout.multipliedBy(4).plus(Duration.ofSeconds(20));
@@ -94,6 +96,9 @@ final class Trial {
 
     /** Carries out these acts on a pair; an {@link AssertionError} says what went wrong. */
     void run(List<Act> acts) {
+        if (pair.hasThird()) {
+            replica.awaitNewPoint();
+        }
         try (var client = pair.client(PACE);
                 var watch = pair.watch(PACE)) {
             client.awaitProgress(takeover);
@@ -115,6 +120,9 @@ final class Trial {
             note(watch);
         }
         data.becomesEqual();
+        if (pair.hasThird()) {
+            replica.checkEqualsPrimary();
+        }
         data.clear();
     }
 
@@ -150,6 +158,10 @@ final class Trial {
     }
 
     private void does(Act act, NotesClient client, Watch watch) {
+        boolean isAboutReplica = act.kind().isAboutReplica();
+        if (isAboutReplica && act.kind().disturbs() && !intact) {
+            look(watch);
+        }
         if (act.kind().isPlannedStop()) {
             data.primary(act.node()).ifPresent(node -> writers.writeFew(node, act));
         }
@@ -159,10 +171,13 @@ final class Trial {
             separated();
         }
         boolean mustSucceed =
-                intact && (act.kind() == Act.Kind.BACKUP || act.kind() == Act.Kind.RESTORE);
+                intact
+                        && (isAboutReplica
+                                || act.kind() == Act.Kind.BACKUP
+                                || act.kind() == Act.Kind.RESTORE);
         intact = false;
         boolean hasCache = hasCache(act.node());
-        String answer = administrator.does(act);
+        String answer = isAboutReplica ? replica.does(act, mustSucceed) : administrator.does(act);
         if (hasCache) {
             excuseFiles(act);
         }
@@ -174,6 +189,7 @@ final class Trial {
         holds(
                 !mustSucceed || answer.endsWith(Administrator.DONE),
                 "failed on an intact pair: " + act);
+        holds(!isAboutReplica || !answer.contains("internal error"), "internal error: " + act);
         note(watch);
         switch (act.then()) {
             case GOES_ON -> {}

@@ -51,6 +51,9 @@ class AdministratorTest {
     /** What the module replicates: a {@code directory} of plain files, or an {@code image}. */
     private static final String KIND = System.getProperty("admin.kind", "directory");
 
+    /** Whether a third host keeps a replica, whose commands are half of the acts. */
+    private static final boolean REPLICA = Boolean.getBoolean("admin.replica");
+
     private final Queue<Long> seeds = new ConcurrentLinkedQueue<>(seeds());
 
     @Test
@@ -71,7 +74,7 @@ class AdministratorTest {
     /** Runs days until none is left, and returns what went wrong. */
     private List<String> daysOnOnePair() {
         var violations = new ArrayList<String>();
-        try (var days = new Days(module(), ATTEMPTS)) {
+        try (var days = new Days(module(), ATTEMPTS, REPLICA)) {
             for (Long seed = seeds.poll(); seed != null; seed = seeds.poll()) {
                 Optional<String> violation =
                         ACTS.isEmpty() ? days.day(seed, LENGTH) : days.day(seed, chosenActs());
@@ -86,7 +89,7 @@ class AdministratorTest {
      * Two heartbeats a second, because more would take the CPU from the other pairs. Backups need
      * async="second", and a short checktime lets a slow link exceed it with little data.
      */
-    private static NotesModule module() {
+    static NotesModule module() {
         NotesModule module =
                 NotesModule.quick()
                         .withPulses(6)

@@ -18,7 +18,7 @@ class DayTest {
     @Test
     void every_kind_of_act_happens() {
         EnumSet<Act.Kind> kinds = EnumSet.noneOf(Act.Kind.class);
-        Day.of(1, 1_000).forEach(act -> kinds.add(act.kind()));
+        Day.withReplica(1, 1_000).forEach(act -> kinds.add(act.kind()));
         assertThat(kinds).isEqualTo(EnumSet.allOf(Act.Kind.class));
     }
 
