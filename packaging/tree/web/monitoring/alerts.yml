@@ -72,6 +72,26 @@ groups:
           summary: "Writes of {{ $labels.module }} wait more than 100 ms for the secondary"
           description: "Check the replication network and the disk of the secondary."
 
+      # Unlike a limit on the age, this ignores a stopped module, and covers a replica without any recovery point.
+      - alert: SafeKitReplicaLagging
+        expr: max by (job, module) (safekit_problem{code="REPLICA_LAGGING"})
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The replica of {{ $labels.module }} gets no new recovery points"
+          description: "Run: safekit replica list -m {{ $labels.module }}"
+
+      # The limit is twice the reserve, at which the replica begins to shorten its history.
+      - alert: SafeKitReplicaStoreLow
+        expr: safekit_replica_store_free_bytes < clamp(safekit_replica_store_size_bytes / 5, 2^28, 40 * 2^30)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The replica of {{ $labels.module }} is running out of space"
+          description: "Enlarge its store, or delete old recovery points with safekit replica prune."
+
       # When all heartbeats are down, SafeKitNoSecondary or SafeKitSplitBrain applies.
       - alert: SafeKitHeartbeatDown
         expr: safekit_heartbeat_up == 0 and on (job, instance, module) safekit_heartbeat_up == 1

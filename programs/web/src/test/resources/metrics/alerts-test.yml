@@ -86,3 +86,28 @@ tests:
             exp_annotations:
               summary: The cluster needs attention
               description: "Run: safekit status"
+
+  - name: a replica lags and is low on space, while a large store has enough
+    interval: 1m
+    input_series:
+      - {series: 'safekit_problem{job="safekit",instance="a",module="db",code="REPLICA_LAGGING"}', values: 1x10}
+      - {series: 'safekit_problem{job="safekit",instance="b",module="db",code="REPLICA_LAGGING"}', values: 1x10}
+      - {series: 'safekit_replica_store_size_bytes{module="db"}', values: 100e9x10}
+      - {series: 'safekit_replica_store_free_bytes{module="db"}', values: 15e9x10}
+      - {series: 'safekit_replica_store_size_bytes{module="large"}', values: 1000e9x10}
+      - {series: 'safekit_replica_store_free_bytes{module="large"}', values: 50e9x10}
+    alert_rule_test:
+      - alertname: SafeKitReplicaLagging
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {job: safekit, module: db, severity: warning}
+            exp_annotations:
+              summary: The replica of db gets no new recovery points
+              description: "Run: safekit replica list -m db"
+      - alertname: SafeKitReplicaStoreLow
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {module: db, severity: warning}
+            exp_annotations:
+              summary: The replica of db is running out of space
+              description: Enlarge its store, or delete old recovery points with safekit replica prune.

@@ -1,5 +1,8 @@
 package safekit.node.admin;
 
+import java.util.ArrayList;
+import java.util.function.Consumer;
+import safekit.core.diagnostics.metrics.Samples;
 import safekit.node.admin.arbiter.ArbiterFeature;
 import safekit.node.admin.backup.BackupFeature;
 import safekit.node.admin.cluster.ClusterFeature;
@@ -63,7 +66,10 @@ final class Features {
         daemon.add(new DrillFeature(context, board, boots, records, status, health));
         daemon.add(new ReleaseFeature(context));
         var drain = daemon.add(new MaintenanceFeature(context, board, boots, local)).drain();
-        daemon.add(new MetricsFeature(processes, local, status, events, health.monitor(), drain));
+        var metrics = new ArrayList<Consumer<Samples>>();
+        daemon.add(
+                new MetricsFeature(
+                        processes, local, status, events, health.monitor(), drain, metrics));
         daemon.add(new SnmpFeature(home, events, processes, daemon.dispatcher, status::lastKnown));
         var web =
                 daemon.add(
@@ -80,7 +86,8 @@ final class Features {
         var arbiter = daemon.add(new ArbiterFeature(context, board, store));
         var restore = daemon.add(new RestoreFeature(context, board, records, store)).restore();
         daemon.add(new BackupFeature(restore, board, store));
-        daemon.add(new ReplicaFeature(context, board, store, restore, status));
+        var replica = daemon.add(new ReplicaFeature(context, board, store, restore, status));
+        metrics.add(replica.metrics());
         daemon.add(new InitFeature(context, cluster, arbiter.changes(), config.changes()));
         daemon.add(new SupportFeature(home));
         return web;

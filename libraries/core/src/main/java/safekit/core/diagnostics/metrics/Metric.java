@@ -66,6 +66,12 @@ public enum Metric {
     RESYNC_REMAINING_BYTES(GAUGE, "Bytes that the resync has yet to compare or send.", "module"),
     RESYNC_REMAINING_SECONDS(GAUGE, "Estimated time until the resync is complete.", "module"),
 
+    REPLICA_PROMOTED(GAUGE, "Whether the application has moved to its replica.", "module"),
+    REPLICA_STREAMING(GAUGE, "Whether the replica is connected and has caught up.", "module"),
+    REPLICA_POINT_AGE_SECONDS(GAUGE, "Age of the replica's newest recovery point.", "module"),
+    REPLICA_STORE_FREE_BYTES(GAUGE, "Free space in the replica's store.", "module"),
+    REPLICA_STORE_SIZE_BYTES(GAUGE, "Total size of the replica's store.", "module"),
+
     HEARTBEAT_UP(GAUGE, "Whether heartbeats arrive on this network.", "module", "heartbeat"),
     VIRTUAL_IP_ASSIGNED(
             GAUGE, "Whether an interface of this node has the address.", "module", "address"),

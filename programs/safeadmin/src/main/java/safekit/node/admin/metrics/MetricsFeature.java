@@ -6,6 +6,7 @@ import java.net.NetworkInterface;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.MetricsOperations;
@@ -32,6 +33,8 @@ import safekit.node.store.MaintenanceFiles;
 /**
  * Reports this node's metrics from what safeadmin has already received. It asks neither a module
  * process nor another node, so it also answers while they hang.
+ *
+ * @param sources add the metrics of other features, and must not block
  */
 public record MetricsFeature(
         MembershipPublisher processes,
@@ -39,7 +42,8 @@ public record MetricsFeature(
         StatusHandlers status,
         EventBus events,
         HealthMonitor health,
-        DrainMark drain)
+        DrainMark drain,
+        List<Consumer<Samples>> sources)
         implements Feature {
     @Override
     public void register(Handlers handlers) {
@@ -57,6 +61,7 @@ public record MetricsFeature(
             collect(module, reports.containsKey(module.module()), samples);
         }
         virtualAddresses(own, samples);
+        sources.forEach(each -> each.accept(samples));
         return new NodeMetrics(samples.families());
     }
 

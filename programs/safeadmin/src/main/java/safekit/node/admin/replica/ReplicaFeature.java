@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ReleaseOperations;
@@ -13,6 +14,7 @@ import safekit.api.catalog.ReplicaOperations;
 import safekit.api.monitoring.ClusterStatus;
 import safekit.api.replica.ReplicaReport;
 import safekit.api.replica.ReplicaState;
+import safekit.core.diagnostics.metrics.Samples;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.status.ReplicaVerdict;
@@ -44,6 +46,7 @@ public final class ReplicaFeature implements Feature {
     private final Replicas replicas;
     private final PairKeeper pair;
     private final SiteKeeper site;
+    private final ReplicaMetrics metrics;
     private final PeriodicTask keeping = new PeriodicTask("replicas", INTERVAL, this::reconcile);
 
     private interface SiteAction {
@@ -63,6 +66,11 @@ public final class ReplicaFeature implements Feature {
         replicas = new Replicas(entries);
         pair = new PairKeeper(nodes, replicas, restore);
         site = new SiteKeeper(nodes, replicas);
+        metrics = new ReplicaMetrics(nodes, replicas);
+    }
+
+    public Consumer<Samples> metrics() {
+        return metrics;
     }
 
     @Override
@@ -144,6 +152,7 @@ public final class ReplicaFeature implements Feature {
     public void start() {
         replicas.entries().addListener(keeping::wake);
         keeping.start();
+        metrics.start();
     }
 
     @Override
@@ -153,6 +162,7 @@ public final class ReplicaFeature implements Feature {
 
     @Override
     public void close() {
+        metrics.close();
         keeping.close();
     }
 

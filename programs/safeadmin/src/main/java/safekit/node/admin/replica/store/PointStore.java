@@ -44,7 +44,7 @@ public record PointStore(Path root) {
         return tree.resolve(CONFIGURATION).resolve(module + ".safe");
     }
 
-    boolean exists() {
+    public boolean exists() {
         return Files.isDirectory(history());
     }
 
