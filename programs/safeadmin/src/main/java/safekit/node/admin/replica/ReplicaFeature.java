@@ -206,9 +206,17 @@ public final class ReplicaFeature implements Feature {
     private ClusterStatus withReplicas(ClusterStatus shown) throws IOException {
         var states = new ArrayList<ReplicaState>();
         for (ReplicaVerdict replica : replicas.all()) {
-            shown.modules().stream()
-                    .filter(each -> each.module().equals(replica.plan().module()))
-                    .forEach(each -> states.add(state(replica, each.serving())));
+            String module = replica.plan().module();
+            var line =
+                    shown.modules().stream()
+                            .filter(each -> each.module().equals(module))
+                            .findFirst();
+            // When both nodes of the pair are lost, only a problem names the module.
+            if (line.isPresent()
+                    || shown.matters().stream().anyMatch(each -> each.module().equals(module))) {
+                states.add(
+                        state(replica, line.map(ClusterStatus.Module::serving).orElse(List.of())));
+            }
         }
         return shown.withReplicas(states);
     }
