@@ -50,12 +50,17 @@ public final class Jobs {
             Safeadmin safeadmin, Exchange exchange, ApiRequest request, Runnable onStarted)
             throws HttpProblem, IOException {
         Arguments<?> arguments = request.arguments().with(Common.DETACH, true);
-        byte[] report = safeadmin.fetch(exchange, request.envelope(), arguments);
+        byte[] report;
+        List<String> printed;
+        try (DaemonCall call = safeadmin.call(exchange, request.envelope(), arguments)) {
+            report = call.result();
+            printed = call.diagnostics();
+        }
         onStarted.run();
         JobSummary job = Json.readAnswer(Outcome.class, report).job();
         if (job == null) {
-            // A dry run has a result instead of a job.
-            exchange.send(200, Exchange.JSON, report);
+            // A dry run has a result instead of a job. Some only print their plan.
+            exchange.send(200, Exchange.JSON, RestApi.withDiagnostics(report, printed));
             return;
         }
         String prefix = request.node() == null ? "" : "/nodes/" + Urls.encode(request.node());

@@ -142,7 +142,7 @@ public final class RestApi {
      *
      * @param end a JSON object, or its last bytes
      */
-    private static byte[] withDiagnostics(byte[] end, List<String> lines) {
+    static byte[] withDiagnostics(byte[] end, List<String> lines) {
         int brace = new String(end, StandardCharsets.ISO_8859_1).lastIndexOf('}');
         if (lines.isEmpty() || brace < 1) {
             return end;

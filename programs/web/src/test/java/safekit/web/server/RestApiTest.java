@@ -90,6 +90,18 @@ class RestApiTest extends ServiceTestBase {
     }
 
     @Test
+    void a_dry_run_returns_the_plan_that_it_prints() throws Exception {
+        daemon.on(
+                "replica promote",
+                call -> {
+                    call.send(LocalMessage.Output.of(2, "Nothing is lost.\n"));
+                    call.reply("{}");
+                });
+        assertThat(service.post(DB + "/replica/promote?dryRun=true", "").body())
+                .isEqualTo("{\"diagnostics\":[\"Nothing is lost.\"]}\n");
+    }
+
+    @Test
     void a_problem_keeps_its_cause_and_advice() throws Exception {
         var unknown = new Problem(Code.NOT_FOUND, "no db", "gone", "run a", List.of("a"));
         daemon.on("state", call -> call.fail(unknown));
