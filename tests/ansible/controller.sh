@@ -97,6 +97,17 @@ before_clean() {
     if [ -n "$minio" ]; then kill "$minio" && wait "$minio"; fi
 }
 
+# A container cannot set up a loop device. This one is freed when the host ends.
+mount_btrfs() { # host, directory
+    local device code=0
+    truncate -s 2G "$work/btrfs"
+    logged build.log mkfs.btrfs "$work/btrfs"
+    device=$(losetup --find --show "$work/btrfs")
+    on "$1" sh -c "mknod $device b $(stat -c '%Hr %Lr' "$device") && mount --mkdir $device $2" || code=$?
+    losetup --detach "$device"
+    return $code
+}
+
 play() { # options of ansible-playbook
     local code=0
     controller ansible-playbook -vvv --diff -i "$work/example/inventory.yml" "$work/example/playbook.yml" \

@@ -147,6 +147,32 @@ test_backups() {
     logged stop.log on node1 safekit backup off -m lost
 }
 
+test_replica() {
+    local with=(-e @tests/ansible/replica.yml -e)
+    step "a replica is added and changed while the application runs"
+    remember_postmaster
+    mount_btrfs node3 /srv/replicas
+    converges "$modules" "${with[@]}" \
+        '{replica: {store: /srv/replicas/, size: 1, addresses: [10.1.0.160], macros: {PORT: 5433}, bandwidth: 500}}'
+    await says 'is receiving.*10\.1\.0\.160.*500 Mbit/s' on node1 safekit replica list -m db
+    on node3 test ! -e /opt/safekit/modules/db || fail "the module was installed on its replica"
+    changes "$modules" "${with[@]}" '{replica: {addresses: [], macros: {}, compression: false}}'
+    expect 'that of node3.*not compressed, at most 500' on node1 safekit replica list -m db
+    refuses 'first remove it' "${with[@]}" '{replica: {store: /srv/other}}' --check
+    same_postmaster
+    step "a promoted module is skipped"
+    on node3 systemctl stop postgresql@15-main
+    await says 'is receiving' on node1 safekit replica list -m db
+    logged promote.log on node3 safekit replica promote --planned --yes -m db
+    changes '' "${with[@]}" '{replica: {state: absent}}'
+    printed 'db was skipped, because its replica is promoted'
+    logged failback.log on node3 safekit replica failback --to node1 --yes -m db
+    step "state: absent keeps the recovery points"
+    converges "$modules" "${with[@]}" '{replica: {state: absent}}'
+    expect '^[0-9]+-' on node3 ls /srv/replicas/db/points
+    await state node2 db 'SECOND Ready'
+}
+
 test_upgrade() {
     local host upgrade='Upgrade one node at a time'
     step "a new package interrupts nothing, and the rolling upgrade needs permission"

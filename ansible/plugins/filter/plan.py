@@ -12,6 +12,8 @@ OWN_OPTIONS = {
     "SERVICES": "initial.services",
     "PASSWORD": "initial.password",
 }
+# YAML has already lost the difference between on and yes, and between 1.1 and 1.10.
+NEEDS_QUOTES = (bool, float, dict, list, type(None))
 
 
 def plan(nodes: List[Node], modules: List[Definition], allow_restart: bool) -> Dict[str, Any]:
@@ -45,6 +47,7 @@ def plan(nodes: List[Node], modules: List[Definition], allow_restart: bool) -> D
             host for module in modules for host in hosts_of(module, nodes)
             if module.get("backup") and module["backup"].get("state") != "absent"
         ],
+        "replica_hosts": [module["replica"]["name"] for module in modules if wants_replica(module)],
     }
 
 
@@ -53,10 +56,10 @@ def place(module: Definition, nodes: List[Node]) -> Dict[str, Any]:
     names = {node["host"]: node["name"] for node in nodes}
     hosts = hosts_of(module, nodes)
     source = nested(module, "initial", "source")
-    arbiter = nested(module, "arbiter", "name")
     resolved: Definition = {"nodes": [names[host] for host in hosts], "initial": {"source": names.get(source)}}
-    if arbiter in names:
-        resolved["arbiter"] = {"name": names[arbiter]}
+    for section in ("arbiter", "replica"):
+        if nested(module, section, "name") in names:
+            resolved[section] = {"name": names[module[section]["name"]]}
     holders = holders_of(module, nodes)
     return {"name": module["name"], "host": holders[0] if holders else source or hosts[0], "resolved": resolved}
 
@@ -105,9 +108,11 @@ def definition_errors(module: Definition) -> Iterator[str]:
     for name, value in {**(nested(module, "initial", "answers") or {}), **(module.get("answers") or {})}.items():
         if name in OWN_OPTIONS:
             yield f"use {OWN_OPTIONS[name]} instead of the answer {name}."
-        elif isinstance(value, (bool, float, dict, list, type(None))):
-            # YAML has already lost the difference between on and yes, and between 1.1 and 1.10.
+        elif isinstance(value, NEEDS_QUOTES):
             yield f"put the answer {name} in quotes, because YAML has read it as {value}."
+    for name, value in (nested(module, "replica", "macros") or {}).items():
+        if isinstance(value, NEEDS_QUOTES):
+            yield f"put the macro {name} in quotes, because YAML has read it as {value}."
 
 
 def placement_errors(module: Definition, nodes: List[Node], allow_restart: bool) -> Iterator[str]:
@@ -125,6 +130,10 @@ def placement_errors(module: Definition, nodes: List[Node], allow_restart: bool)
         yield "a mirror needs exactly two nodes. Set nodes, or set mode if it is not a mirror."
     if arbiter and not str(arbiter).startswith("s3://") and arbiter not in everyone - hosts:
         yield "arbiter.name must be a bucket, or a host of safekit_nodes that does not run the module."
+    if wants_replica(module) and not mirror:
+        yield "only a mirror can have a replica."
+    if wants_replica(module) and nested(module, "replica", "name") not in everyone - hosts:
+        yield "replica.name must be a host of safekit_nodes that does not run the module."
     if holders:
         return
     if (mirror or source) and source not in hosts:
@@ -139,8 +148,12 @@ def nested(module: Definition, section: str, key: str) -> Any:
     return (module.get(section) or {}).get(key)
 
 
+def wants_replica(module: Definition) -> bool:
+    return bool(module.get("replica")) and nested(module, "replica", "state") != "absent"
+
+
 def hosts_of(module: Definition, nodes: List[Node]) -> List[str]:
-    hosts = module.get("nodes") or [node["host"] for node in nodes]
+    hosts = module.get("nodes") or [node["host"] for node in nodes if node["host"] != nested(module, "replica", "name")]
     return re.split(r"\s*,\s*", hosts) if isinstance(hosts, str) else list(hosts)
 
 

@@ -10,6 +10,7 @@ from ..module_utils import from_files, from_template
 from ..module_utils.command import FLAG, MAPPING, REQUIRED, SECRET, TEXT, TEXTS, Failure, SafeKit, Values, run_module
 from ..module_utils.permission import require_no_edits, require_restart
 from ..module_utils.protection import ARBITER, BACKUP, require_no_backups, set_arbiter, set_backup
+from ..module_utils.replica import REPLICA, replica_state, require_no_recovery_points, set_replica
 
 INITIAL = dict(
     source=TEXT, allow_restart=FLAG, answers=MAPPING, password=SECRET,
@@ -18,12 +19,17 @@ INITIAL = dict(
 DEFINITION = dict(
     name=REQUIRED, mode=dict(default="mirror"), nodes=TEXTS, initial=dict(type="dict", options=INITIAL),
     template=TEXT, update=FLAG, virtual_ip=TEXT, answers=MAPPING, files=MAPPING, arbiter=ARBITER, backup=BACKUP,
+    replica=REPLICA,
 )
 
 
 def set_module(safekit: SafeKit, params: Values) -> None:
     module = params["definition"]
     name = module["name"]
+    if replica_state(safekit, name) == "promoted":
+        safekit.warn(f"{name} was skipped, because its replica is promoted. Run the play again after:"
+                     f" safekit replica failback -m {name}")
+        return
     origin = from_template if module["template"] else from_files
     may_start = params["allow_restart"] or module["initial"]["allow_restart"]
     layout = layout_of(safekit, name)
@@ -64,6 +70,8 @@ def set_module(safekit: SafeKit, params: Values) -> None:
                 safekit.warn(f"{name} stays stopped on {node}. To start it, run: safekit module start -m {name}")
     if module["backup"] and not first_start:
         set_backup(safekit, module)
+    if module["replica"]:
+        set_replica(safekit, module)
 
 
 def layout_of(safekit: SafeKit, name: str) -> Values:
@@ -92,6 +100,7 @@ def start_first_time(safekit: SafeKit, module: Values, replicated: bool) -> None
     name, source = module["name"], module["initial"]["source"]
     if replicated and not source:
         raise Failure(f"{name} has never been started: set initial.source to the node whose data is kept.")
+    require_no_recovery_points(safekit, name)
     if module["backup"] and module["backup"]["state"] == "present":
         set_backup(safekit, module)
         require_no_backups(safekit, name)

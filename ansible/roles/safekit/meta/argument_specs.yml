@@ -5,7 +5,7 @@ argument_specs:
     short_description: Install, configure and upgrade a SafeKit cluster
     options:
       safekit_nodes:
-        description: The inventory names of all nodes, including arbiters. By default, the group C(safekit).
+        description: The inventory names of all nodes, including arbiters and replicas. By default, the group C(safekit).
         type: list
         elements: str
       safekit_node_name:
@@ -40,7 +40,7 @@ argument_specs:
         options:
           name: { description: The name of the module., required: true }
           mode: { description: The kind of module., choices: [mirror, farm, light], default: mirror }
-          nodes: { description: The inventory names of its nodes. All nodes by default., type: list, elements: str }
+          nodes: { description: The inventory names of its nodes. All but its replica by default., type: list, elements: str }
           template: { description: The name of a template or its path on the nodes. Used only to create the module. }
           update: { description: Update the module whenever its template has changed., type: bool }
           virtual_ip: { description: The virtual IP address for a template. }
@@ -91,6 +91,19 @@ argument_specs:
               verify_days: { description: Within how many days all data is read back., type: int }
               spool: { description: The size limit of the snapshot in MiB., type: int }
               timeout: { description: The time limit of a backup in seconds., type: int }
+          replica:
+            description: The asynchronous copy of a mirror at another site.
+            type: dict
+            options:
+              name: { description: The inventory name of a node that does not run the module. }
+              state: *state
+              addresses: { description: The virtual IP addresses at that site., type: list, elements: str }
+              macros: { description: The macros that have other values at that site., type: dict }
+              store: { description: The directory in which that node keeps the data. }
+              size: { description: The minimum size in GiB of a store that is not on a btrfs volume., type: int }
+              compression: { description: Compress the data on the link., type: bool }
+              bandwidth: { description: The bandwidth limit in Mbit/s or 0 for none., type: int }
+              keep_hours: { description: How many hourly recovery points to keep., type: int }
       safekit_web_users:
         description: The users of the web service. The first Admin also sets up that service.
         type: list

@@ -14,6 +14,11 @@
         name: restic
       when: inventory_hostname in __safekit_plan.backup_hosts
 
+    - name: Install btrfs-progs for replicas
+      ansible.builtin.package:
+        name: btrfs-progs
+      when: inventory_hostname in __safekit_plan.replica_hosts
+
     - name: Open the firewall
       ansible.builtin.command:
         cmd: /opt/safekit/private/bin/firewallcfg add
