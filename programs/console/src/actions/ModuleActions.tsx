@@ -15,7 +15,7 @@ export function ModuleActions({ view, isCompact }: { view: ModuleView; isCompact
   const navigate = useNavigate();
   const { wizard, arbiterActions } = useSetup(view);
   const isAdmin = useHasRole('ADMIN');
-  if (!useHasRole('CONTROL')) return null;
+  if (!useHasRole('CONTROL') || view.nodes.length === 0) return null;
   const action = (kind: Kind): Action => ({ kind, module, node: '' });
   const link = <DropdownItem onClick={() => navigate(wizard)}>{t('configure')}</DropdownItem>;
   const changes = [

@@ -1,5 +1,11 @@
 import { useTranslation } from 'react-i18next';
-import { isIn, type ModuleView, needsFirstStart, type NodeView } from '../live/moduleView';
+import {
+  isIn,
+  isPromoted,
+  type ModuleView,
+  needsFirstStart,
+  type NodeView,
+} from '../live/moduleView';
 import { useModule } from '../live/useModules';
 import { useHasRole } from '../session/role';
 import { type Action, type Kind, SWITCHES } from './action';
@@ -43,6 +49,7 @@ export function NodeControls({ view, target, isCompact }: Props) {
 }
 
 function likelyKind(view: ModuleView, target: NodeView): Kind | undefined {
+  if (isPromoted(view)) return undefined;
   if (isIn(target, 'SECOND')) return 'swap';
   return isIn(target, 'STOP') && !needsFirstStart(view) ? 'start' : undefined;
 }

@@ -1,4 +1,4 @@
-import { isActive, isIn, type ModuleView } from '../live/moduleView';
+import { isActive, isIn, isPromoted, type ModuleView } from '../live/moduleView';
 import type { Role } from '../session/role';
 
 /** The words of each action's command. */
@@ -140,8 +140,11 @@ export type Obstacle =
   | 'noPrimary'
   | 'notStopped'
   | 'underRepair'
+  | 'promoted'
   | 'allRunning'
   | 'allStopped';
+
+const STARTS: Kind[] = ['start', 'startAll', 'prim', 'primforce', 'second', 'secondFull', 'repair'];
 
 /** Why an action is not possible now. docs/manual/states.md has the commands by state. */
 export function obstacleTo({ kind, node }: Action, view?: ModuleView): Obstacle | undefined {
@@ -151,6 +154,7 @@ export function obstacleTo({ kind, node }: Action, view?: ModuleView): Obstacle 
   const unless = (condition: boolean, obstacle: Obstacle) => (condition ? undefined : obstacle);
   if (view.staleSince !== undefined) return 'stale';
   if (target && !target.isReachable) return 'unreachable';
+  if (isPromoted(view) && STARTS.includes(kind)) return 'promoted';
   if (view.isUnderRepair && (kind === 'restart' || kind === 'swap')) return 'underRepair';
   switch (kind) {
     case 'start':

@@ -26,8 +26,14 @@ const NODE_PAGES: Record<string, 'logs' | 'application' | 'resources'> = {
   waitstate: 'logs',
   state: 'resources',
 };
-const MODULE_PAGES: Record<string, 'timeline' | 'health' | 'drill' | 'backups' | 'quarantine'> = {
+const MODULE_PAGES: Record<
+  string,
+  'timeline' | 'health' | 'drill' | 'backups' | 'replica' | 'quarantine'
+> = {
   'backup now': 'backups',
+  'replica list': 'replica',
+  'replica promote': 'replica',
+  'replica failback': 'replica',
   drill: 'drill',
   'drill report': 'drill',
   why: 'timeline',

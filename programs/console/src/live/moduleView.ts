@@ -21,11 +21,21 @@ export interface NodeView {
   resources: Record<string, string>;
 }
 
+export interface ReplicaView extends Schema<'ReplicaState'> {
+  isReachable: boolean;
+  isLagging: boolean;
+  runsApplication: boolean;
+}
+
 export interface ModuleView {
   module: string;
   /** mirror, farm or light; empty if no reachable node has the module. */
   mode: string;
+  /** Without the replica, so it can be empty when only that is left. */
   nodes: NodeView[];
+  replica?: ReplicaView;
+  /** If this module runs the application on a replica: the module of the pair. */
+  replicaOf?: string;
   layout?: Schema<'LayoutModule'>;
   /** Absent while the report is about other states than the current ones. */
   report?: Pick<Schema<'ClusterStatusModule'>, 'serving' | 'safe'>;
@@ -55,11 +65,15 @@ const BY_NAME = new Intl.Collator('en', { numeric: true });
 
 export function moduleNames(status: Status, { cluster }: LiveState): string[] {
   const names = new Set([
-    ...status.modules.map((each) => each.module),
+    ...[...status.modules, ...(status.replicas ?? [])].map((each) => each.module),
     ...Object.values(cluster).flatMap(({ modules }) =>
       Object.keys(modules).filter((name) => modules[name]?.state),
     ),
   ]);
+  // Without a promotion, the module on a replica exists only for a drill, and must not be started.
+  for (const { module, state } of status.replicas ?? []) {
+    if (state !== 'promoted') names.delete(siteModule(module));
+  }
   return [...names].sort(BY_NAME.compare);
 }
 
@@ -70,11 +84,15 @@ export function moduleView(
   layout?: Schema<'LayoutModule'>,
 ): ModuleView {
   const report = status.modules.find((each) => each.module === module);
-  const mode = report?.mode ?? layout?.mode ?? '';
+  const replica = replicaView(module, status, live);
+  const replicaOf = status.replicas?.find((each) => siteModule(each.module) === module)?.module;
+  const mode = report?.mode ?? layout?.mode ?? (replica ? 'mirror' : '');
   const names = new Set([...status.nodes.map((each) => each.node), ...Object.keys(live.cluster)]);
+  if (replica) names.delete(replica.node);
   const all = [...names].map((node) => nodeView(module, node, status, live));
   const known = all.filter((each) => each.state || each.report);
-  const isComplete = mode === 'light' || (mode === 'mirror' && known.length >= 2);
+  const isComplete =
+    mode === 'light' || replicaOf !== undefined || (mode === 'mirror' && known.length >= 2);
   const nodes = all.filter(
     (each) =>
       known.includes(each) ||
@@ -88,6 +106,8 @@ export function moduleView(
     module,
     mode,
     nodes,
+    replica,
+    replicaOf,
     layout,
     report: report && isCurrent ? { serving: report.serving, safe: report.safe } : undefined,
     protection: report?.protection,
@@ -109,6 +129,29 @@ export function moduleView(
     hasFailedStart: failedStarts(module, status).length > 0,
     staleSince: live.staleSince,
   };
+}
+
+function siteModule(module: string): string {
+  return `${module}-replica`;
+}
+
+function replicaView(module: string, status: Status, live: LiveState): ReplicaView | undefined {
+  const replica = status.replicas?.find((each) => each.module === module);
+  if (!replica) return undefined;
+  const site = nodeView(siteModule(module), replica.node, status, live);
+  return {
+    ...replica,
+    isReachable: site.isReachable,
+    isLagging: status.matters.some(
+      (each) => each.module === module && each.code === 'REPLICA_LAGGING',
+    ),
+    runsApplication: isActive(site),
+  };
+}
+
+/** Whether the application has moved to the replica, so that the pair must not start. */
+export function isPromoted({ replica }: Pick<ModuleView, 'replica'>): boolean {
+  return replica?.state === 'promoted';
 }
 
 export function failedStarts(module: string, { matters }: Status): Status['matters'] {
@@ -182,9 +225,11 @@ export function isBehind(target: NodeView | undefined, { nodes }: ModuleView): b
 }
 
 /** Whether an administrator still has to say which node of a mirror has the data. */
-export function needsFirstStart({ mode, nodes }: ModuleView): boolean {
+export function needsFirstStart({ mode, nodes, replica, replicaOf }: ModuleView): boolean {
   return (
     mode === 'mirror' &&
+    !isPromoted({ replica }) &&
+    !replicaOf &&
     nodes.some((each) => each.report?.copy === 'new') &&
     nodes.every((each) => !isActive(each) && (!each.report || each.report.copy === 'new'))
   );

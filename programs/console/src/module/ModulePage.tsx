@@ -1,6 +1,7 @@
 import { Alert, PageSection } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, Outlet, useLocation, useParams, useSearchParams } from 'react-router';
+import { modulePath } from '../actions/offers';
 import { useStatus } from '../live/hooks';
 import type { ModuleView } from '../live/moduleView';
 import { useModules } from '../live/useModules';
@@ -26,6 +27,7 @@ const HELP: Record<Tab, string> = {
   health: 'healthcheck',
   drill: 'drill',
   backups: 'backups',
+  replica: 'replica',
   quarantine: 'replication#split-brain',
   whatif: 'failover-rules#simulating-a-failure',
 };
@@ -67,6 +69,14 @@ function Frame({ module, view, tab }: { module: string; view?: ModuleView; tab: 
   const nodes = view ? nodesOf(view) : [];
   const via = nodeToAsk(nodes, connected);
   const node = wanted ? nodes.find(({ name }) => name === wanted) : defaultNode(nodes, connected);
+  if (view?.replica && !via) {
+    // Without a node, the other tabs have nothing to show.
+    return tab === 'replica' ? (
+      <Outlet key={module} />
+    ) : (
+      <Navigate to={modulePath(module, 'replica')} replace />
+    );
+  }
   if (!view || !via) {
     return (
       <Alert variant="warning" isInline component="p" title={t('missing.module', { module })}>
@@ -113,7 +123,7 @@ function TabLinks({ module, mode, node, current }: TabContext & { current: Tab }
     (tab) =>
       hasData ||
       tab === current ||
-      !['replication', 'drill', 'backups', 'quarantine'].includes(tab),
+      !['replication', 'drill', 'backups', 'replica', 'quarantine'].includes(tab),
   );
   return (
     <nav aria-label={t('tabs.label')} className="sk-module-tabs">

@@ -13,6 +13,7 @@ export const MODULE_TABS = [
   'health',
   'drill',
   'backups',
+  'replica',
   'quarantine',
   'whatif',
 ] as const;

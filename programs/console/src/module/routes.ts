@@ -44,6 +44,10 @@ export const moduleRoute: RouteObject = {
       lazy: { Component: async () => (await import('../bucket/BackupsTab')).BackupsTab },
     },
     {
+      path: 'replica',
+      lazy: { Component: async () => (await import('../replica/ReplicaTab')).ReplicaTab },
+    },
+    {
       path: 'drill',
       lazy: { Component: async () => (await import('../drill/DrillTab')).DrillTab },
     },

@@ -58,12 +58,13 @@ function NodeRow({ module, node }: { module: string; node: NodeModules }) {
 }
 
 function Configuration({ module, node }: { module: string; node: NodeModules }) {
-  const { t } = useTranslation(['modules', 'cluster', 'common']);
+  const { t } = useTranslation(['modules', 'cluster', 'common', 'replica']);
   const [showsDiff, setShowsDiff] = useState(false);
   const config = configOn(node, module);
   const error = node.error ?? config?.error;
-  const isArbiter = useModule(module)?.layout?.arbiter === node.node;
-  if (isArbiter && !config) return t('arbiter');
+  const view = useModule(module);
+  if (view?.replica?.node === node.node && !config) return t('replica:title');
+  if (view?.layout?.arbiter === node.node && !config) return t('arbiter');
   if (!node.isReachable) return <span className="sk-subtle">{t('unknown')}</span>;
   if (error) return <ErrorText error={error} />;
   if (!node.modules) return t('common:loading');

@@ -3,6 +3,8 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Schema } from '../api/types';
 import type { ModuleView } from '../live/moduleView';
+import { ReplicaTile } from '../replica/ReplicaTile';
+import { streamOf } from '../replica/state';
 import { formatBytes, formatDuration, formatList } from '../ui/format';
 import { heartbeatOf, replicationOf } from './links';
 import { NodeTile, VirtualIps } from './NodeTile';
@@ -25,6 +27,40 @@ export function MirrorDiagram({ view }: { view: ModuleView }) {
         ))}
       </ul>
       {second}
+    </div>
+  );
+}
+
+/** The replica has a row of its own, because either node of the pair may feed it. */
+export function ReplicaDiagram({ view }: { view: ModuleView }) {
+  const { t } = useTranslation('replica');
+  const { replica } = view;
+  if (!replica) return null;
+  const { key, tone, isFlowing } = streamOf(replica);
+  return (
+    <div className="sk-replica" data-joined={view.nodes.length > 0 || undefined}>
+      <div className="sk-replica__link">
+        {' '}
+        <ul className="sk-wires">
+          <Wire
+            view={view}
+            tone={tone}
+            direction={isFlowing ? 'forward' : undefined}
+            name={t('stream')}
+            state={t(`state.${key}`)}
+          >
+            {replica.percent !== undefined && (
+              <Progress
+                size="sm"
+                value={replica.percent}
+                measureLocation="outside"
+                aria-label={t(`state.${key}`)}
+              />
+            )}
+          </Wire>
+        </ul>
+      </div>
+      <ReplicaTile view={view} replica={replica} />
     </div>
   );
 }

@@ -7,7 +7,7 @@ import { modulePath } from '../actions/offers';
 import type { ModuleView } from '../live/moduleView';
 import { ProtectionOffer } from '../protection/ProtectionOffer';
 import { formatList } from '../ui/format';
-import { FarmDiagram, MirrorDiagram } from './Diagrams';
+import { FarmDiagram, MirrorDiagram, ReplicaDiagram } from './Diagrams';
 import { NodeCell } from './NodeTile';
 import { Protection } from './Protection';
 import { summaryOf } from './summary';
@@ -21,7 +21,7 @@ export function ModuleCard({ view }: { view: ModuleView }) {
   const job = useRunningJob(module);
   const isPair = view.mode === 'mirror' && view.nodes.length === 2;
   const pages = (['timeline', 'health', 'quarantine', 'whatif'] as const).filter(
-    (page) => page !== 'quarantine' || view.layout?.replication,
+    (page) => view.nodes.length > 0 && (page !== 'quarantine' || view.layout?.replication),
   );
   return (
     <article className="sk-panel sk-module" aria-label={module}>
@@ -32,6 +32,7 @@ export function ModuleCard({ view }: { view: ModuleView }) {
       </div>
       <Sentence view={view} />
       {isPair ? <MirrorDiagram view={view} /> : <FarmDiagram view={view} />}
+      <ReplicaDiagram view={view} />
       <Protection view={view} />
       <ProtectionOffer view={view} />
       <div className="sk-page-links">

@@ -122,7 +122,7 @@ function Facts(props: Props) {
   const own = COPIES.find((each) => each === target.report?.copy);
   const copy = hasDiverged(view)
     ? 'diverged'
-    : own === 'same' && isBehind(target, view)
+    : (own === 'same' && isBehind(target, view)) || view.replica?.runsApplication
       ? 'old'
       : own;
   const rule = isIn(target, 'WAIT NotReady') && target.report?.rule;

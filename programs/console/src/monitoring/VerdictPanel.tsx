@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Schema } from '../api/types';
 import { useLive, useStatus } from '../live/hooks';
-import { isActive, isChanging, type ModuleView, nodeNames } from '../live/moduleView';
+import { isActive, isChanging, isPromoted, type ModuleView, nodeNames } from '../live/moduleView';
 import { formatDuration, formatList } from '../ui/format';
 import { sentence } from '../ui/text';
 import { useNow } from '../ui/Time';
@@ -39,7 +39,7 @@ export function VerdictPanel({ status, modules }: Props) {
         {staleSince !== undefined ? (
           <Silence node={status.node} since={staleSince} />
         ) : (
-          <Whereabouts status={status} modules={modules} />
+          <Whereabouts status={status} modules={modules.filter((each) => !isPromoted(each))} />
         )}
       </div>
     </section>

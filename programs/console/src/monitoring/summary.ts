@@ -3,6 +3,7 @@ import {
   isActive,
   isChanging,
   isIn,
+  isPromoted,
   type ModuleView,
   needsFirstStart,
   nodeNames,
@@ -35,6 +36,8 @@ export function summaryOf(view: ModuleView): Summary {
 type Choice = [Summary['key'], Tone];
 
 function withoutActiveNode(view: ModuleView): Choice {
+  if (isPromoted(view)) return ['promoted', 'neutral'];
+  if (view.nodes.length === 0) return ['unknown', 'danger'];
   if (view.nodes.some(isChanging)) return ['changing', 'info'];
   if (view.nodes.some((each) => !each.isReachable)) {
     const wasStopped = view.nodes.every(

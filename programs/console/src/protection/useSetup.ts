@@ -1,15 +1,20 @@
 import { useQuery } from '@tanstack/react-query';
 import type { Action } from '../actions/action';
 import { layoutQuery } from '../api/queries';
-import type { ModuleView } from '../live/moduleView';
+import { isPromoted, type ModuleView } from '../live/moduleView';
 import { wizardPath } from '../modules/installed';
 
 /** Where a module is configured, and how its arbiter can be added or removed. */
-export function useSetup({ module, layout }: ModuleView) {
+export function useSetup({ module, layout, replica, replicaOf }: ModuleView) {
   const { data: here } = useQuery({ ...layoutQuery, staleTime: Infinity });
   const isHere = here?.modules.some((each) => each.module === module);
   const isUnprotected =
-    layout?.mode === 'mirror' && layout.nodes.length === 2 && !layout.arbiter && !layout.fencing;
+    !replicaOf &&
+    !isPromoted({ replica }) &&
+    layout?.mode === 'mirror' &&
+    layout.nodes.length === 2 &&
+    !layout.arbiter &&
+    !layout.fencing;
   const candidates =
     here?.nodes.filter((node) => isUnprotected && !layout.nodes.includes(node)) ?? [];
   const arbiterActions: Action[] = layout?.arbiter

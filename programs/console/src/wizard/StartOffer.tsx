@@ -1,7 +1,7 @@
 import { Flex } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
 import { ActionButton } from '../actions/ActionButton';
-import { isIn, needsFirstStart } from '../live/moduleView';
+import { isIn, isPromoted, needsFirstStart } from '../live/moduleView';
 import { useModule } from '../live/useModules';
 
 /** The way to start a module where it is stopped. */
@@ -9,7 +9,7 @@ export function StartOffer({ module }: { module: string }) {
   const { t } = useTranslation('wizard');
   const view = useModule(module);
   const stopped = view?.nodes.filter((node) => isIn(node, 'STOP')) ?? [];
-  if (!view || stopped.length === 0) return null;
+  if (!view || stopped.length === 0 || isPromoted(view)) return null;
   const isFirst = needsFirstStart(view);
   const actions =
     isFirst || stopped.length === view.nodes.length

@@ -8,6 +8,7 @@ import modules from './modules.json';
 import wizard from './wizard.json';
 import drill from './drill.json';
 import bucket from './bucket.json';
+import replica from './replica.json';
 import change from './change.json';
 import form from './form.json';
 import protection from './protection.json';
@@ -23,6 +24,7 @@ export default {
   module,
   drill,
   bucket,
+  replica,
   cluster,
   modules,
   wizard,

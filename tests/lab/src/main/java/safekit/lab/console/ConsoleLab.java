@@ -21,6 +21,7 @@ public final class ConsoleLab implements AutoCloseable {
     static final String PASSWORD = "lab-password";
 
     private static final int HTTPS_PORT = 9453;
+    private static final long REPLICA_DISK_BYTES = 4L << 30;
     private static final String[] LANS = {"default", "private"};
     private static final Await.Progress QUIET = (_, _) -> {};
 
@@ -65,8 +66,15 @@ public final class ConsoleLab implements AutoCloseable {
     }
 
     private static ConsoleLab mirror(int count) {
+        if (count == 3) {
+            Pair pair = Pair.openWithThird(NotesModule.quick(), Lab.open(REPLICA_DISK_BYTES, LANS));
+            pair.paired();
+            return new ConsoleLab(
+                    "mirror", pair.lab(), List.of(pair.node1(), pair.node2(), pair.third()));
+        }
         if (count != 2) {
-            throw new IllegalArgumentException("a mirror has 2 nodes, not " + count);
+            throw new IllegalArgumentException(
+                    "the lab of a mirror has 2 or 3 nodes, not " + count);
         }
         Pair pair = Pair.open(NotesModule.quick());
         pair.paired();

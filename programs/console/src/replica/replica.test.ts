@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { obstacleTo } from '../actions/action';
+import type { Schema } from '../api/types';
+import { moduleNames, moduleView, needsFirstStart, nodeNames } from '../live/moduleView';
+import { example } from '../live/moduleView.fixture';
+import { summaryOf } from '../monitoring/summary';
+import { formOf, invalidNumbers, wordsOf } from './settings';
+import { streamOf } from './state';
+import { nearest, timelineOf } from './timeline';
+
+const LIVE = { cluster: {}, loaded: true };
+const LAYOUT = { mode: 'mirror', nodes: ['node1', 'node2', 'node3'] } as Schema<'LayoutModule'>;
+const LOST = { state: '', link: 'lost' } as const;
+
+function statusWith(state: string, ...sides: Parameters<typeof example>[1][]) {
+  return {
+    ...example('mirror', ...sides).status,
+    replicas: [{ module: 'db', node: 'node3', state }],
+  };
+}
+
+test('a lost replica is not taken for a node of the pair', () => {
+  const view = moduleView('db', statusWith('streaming', 'ALONE Ready', LOST, LOST), LIVE, LAYOUT);
+  expect(nodeNames(view.nodes)).toEqual(['node1', 'node2']);
+  expect(view.replica && streamOf(view.replica).key).toBe('unknown');
+});
+
+test('the pair of a promoted replica cannot be started, even on new servers', () => {
+  const fresh = { state: 'STOP NotReady', copy: 'new' };
+  const view = moduleView('db', statusWith('promoted', fresh, fresh), LIVE);
+  expect(summaryOf(view).key).toBe('promoted');
+  expect(needsFirstStart(view)).toBe(false);
+  for (const kind of ['start', 'startAll', 'primforce', 'repair'] as const) {
+    expect(obstacleTo({ kind, module: 'db', node: 'node1' }, view)).toBe('promoted');
+  }
+});
+
+test('a module stays visible when only its replica is left', () => {
+  const status = { ...statusWith('idle', LOST, LOST), modules: [] };
+  expect(moduleNames(status, LIVE)).toEqual(['db']);
+  expect(summaryOf(moduleView('db', status, LIVE)).key).toBe('unknown');
+});
+
+test('the module on a promoted replica has no second node', () => {
+  const status = statusWith('promoted', LOST, LOST, 'ALONE Ready');
+  status.modules = status.modules.map((each) => ({ ...each, module: 'db-replica' }));
+  expect(nodeNames(moduleView('db-replica', status, LIVE, LAYOUT).nodes)).toEqual(['node3']);
+  expect(moduleView('db', status, LIVE).replica?.runsApplication).toBe(true);
+  expect(moduleNames(status, LIVE)).toEqual(['db', 'db-replica']);
+  expect(moduleNames({ ...statusWith('idle'), modules: status.modules }, LIVE)).toEqual(['db']);
+});
+
+test('empty fields clear the address and the bandwidth limit, but keep the store', () => {
+  const form = formOf(undefined, 'node3');
+  expect(wordsOf(form).join(' ')).toBe(
+    '--address none --bandwidth 0 --keep-hours 48 --compression on',
+  );
+  expect(wordsOf({ ...form, address: 'a, b' }).join(' ')).toContain('--address a --address b');
+  expect(invalidNumbers({ ...form, size: '1.5' })).toEqual(['size']);
+});
+
+test('the timeline has room for the last minutes, and tolerates a clock that is ahead', () => {
+  const times = ['2027-01-03T12:00:09Z', '2027-01-03T11:55:00Z', '2027-01-01T12:00:00Z'];
+  const { points } = timelineOf(times, Date.parse('2027-01-03T12:00:00Z'));
+  expect(points.map(({ x }) => Math.round(x))).toEqual([100, 78, 0]);
+  expect(nearest(points, 60)).toBe(times[1]);
+});
