@@ -76,6 +76,12 @@ class LiveClusterTest extends OnTwoNodes {
         assertThat(node1.resource("heartbeat.default")).isEqualTo("up");
         assertThat(node1.resource("heartbeat.flow")).isEqualTo("up");
         pair.becomesEqual();
+        // Otherwise the next test's change would move the addresses too.
+        unblockOldAddresses();
+        pair.mark();
+        Clusters.apply(pair.nodes(), Clusters.of(pair.lab(), pair.nodes()));
+        pair.nodes().forEach(node -> node.loggedVerbosely(IN_USE));
+        node2.logged("Local state SECOND Ready");
     }
 
     private static String newAddress(String address) {
