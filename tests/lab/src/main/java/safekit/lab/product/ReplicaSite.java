@@ -87,17 +87,17 @@ public record ReplicaSite(Pair pair, String module) {
             wirefilter --daemon -v /run/near:/run/far -d %d
             tc qdisc add dev far ingress
             tc filter add dev far ingress protocol ip u32 match u32 0 0 action mirred egress redirect dev eth0
-            """;
-        node().sh(delay.formatted(ROUND_TRIP_MILLIS)).orThrow();
+            """
+                        .formatted(ROUND_TRIP_MILLIS);
+        node().sh(delay).orThrow();
         for (Node peer : pair.nodes()) {
             String route =
-                    "ip neighbor replace %1$s lladdr %2$s dev near && ip route add %1$s dev near src %3$s";
-            node().sh(
-                            route.formatted(
+                    "ip neighbor replace %1$s lladdr %2$s dev near && ip route add %1$s dev near src %3$s"
+                            .formatted(
                                     peer.host().address(lan()),
                                     peer.host().hardwareAddress(lan()),
-                                    node().host().address(lan())))
-                    .orThrow();
+                                    node().host().address(lan()));
+            node().sh(route).orThrow();
         }
         limitBandwidth(MEGABITS);
     }
