@@ -13,9 +13,9 @@ import safekit.core.diagnostics.problem.Text;
 import safekit.core.replication.quarantine.QuarantineReason;
 
 /**
- * What {@code safekit status} says about the quarantines of a module. That of a split brain holds
- * writes that clients saw acknowledged, so it needs attention. The others follow from an
- * administrator's decision and are notices.
+ * What {@code safekit status} says about the quarantines of a module. That of a split brain or a
+ * failback holds writes that clients saw acknowledged, so it needs attention. The others follow
+ * from an administrator's decision and are notices.
  */
 public final class QuarantineProblems {
     private QuarantineProblems() {}
@@ -59,7 +59,7 @@ public final class QuarantineProblems {
                                 Fix.run("safekit quarantine show " + arguments),
                                 Fix.run("safekit quarantine acknowledge " + arguments)
                                         .when("when.keepFiles"));
-        return reason == QuarantineReason.SPLIT_BRAIN
+        return reason == QuarantineReason.SPLIT_BRAIN || reason == QuarantineReason.FAILBACK
                 ? problem.with(Severity.WARNING).with("loss", phrase("quarantine.loss"))
                 : problem;
     }
