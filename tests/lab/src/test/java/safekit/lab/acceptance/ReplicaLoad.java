@@ -108,10 +108,11 @@ final class ReplicaLoad {
         for (Node node : pair.nodes()) {
             PostgresScripts.installOn(node, START, STOP);
             String directories =
-                    "<replicated dir=\"%1$s/plain\"/><replicated dir=\"%1$s/image\" image=\"128M\"/>";
+                    "<replicated dir=\"%1$s/plain\"/><replicated dir=\"%1$s/image\" image=\"128M\"/>"
+                            .formatted(disk);
             node.sh(
                             "mkdir plain image && sed -i 's|</rfs>|%s&|' safekit/modules/notes/conf/userconfig.xml"
-                                    .formatted(directories.formatted(disk)))
+                                    .formatted(directories))
                     .orThrow();
             node.order("config").sh("sync -f .").orThrow();
         }
