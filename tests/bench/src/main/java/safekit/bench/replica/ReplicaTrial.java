@@ -152,8 +152,9 @@ public final class ReplicaTrial {
             case FULL -> {
                 // Leaves half of the store's reserve.
                 String fill =
-                        "fallocate -l $(df -B1 --output=avail,size %1$s | awk 'END { printf \"%%.0f\", $1 - $2 / 20 }') %1$s/fill";
-                replica.sh(fill.formatted(site.store())).orThrow();
+                        "fallocate -l $(df -B1 --output=avail,size %1$s | awk 'END { printf \"%%.0f\", $1 - $2 / 20 }') %1$s/fill"
+                                .formatted(site.store());
+                replica.sh(fill).orThrow();
                 Await.until(
                         "the replica is full",
                         DEADLINE,
@@ -176,8 +177,9 @@ public final class ReplicaTrial {
         Peaks.reset(mirror, List.of(primary));
         // Twice the primary's buffer.
         String burst =
-                "dd if=/dev/urandom of=%1$s/burst bs=1M count=256 conv=fsync && rm %1$s/burst";
-        primary.mark().sh(burst.formatted(mirror.directory())).orThrow();
+                "dd if=/dev/urandom of=%1$s/burst bs=1M count=256 conv=fsync && rm %1$s/burst"
+                        .formatted(mirror.directory());
+        primary.mark().sh(burst).orThrow();
         primary.loggedVerbosely("<replica>it has fallen more than <size>");
         publishOne("memory.overflow", "MiB", Peaks.megabytes(mirror, primary));
         publishOne("safevar.overflow", "MiB", safevarMebibytes());
