@@ -3,10 +3,7 @@ package safekit.node.admin.replica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -14,6 +11,7 @@ import safekit.api.Progress;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.ReplicaOperations;
 import safekit.core.diagnostics.status.Condition;
+import safekit.core.diagnostics.status.ReplicaMove;
 import safekit.core.replication.replica.FeedStatus;
 import safekit.core.replication.replica.Promotion;
 import safekit.core.replication.replica.ReplicaPlan;
@@ -43,7 +41,8 @@ record Failback(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
                     "the replica of %s is not promoted, so there is nothing to bring back"
                             .formatted(module));
         }
-        String node = receiver(promotion, pair, call);
+        var move = new ReplicaMove(pair, promotion);
+        String node = receiver(move, call);
         if (!Consent.isGiven(call, describe(promotion, node))) {
             return;
         }
@@ -52,8 +51,7 @@ record Failback(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
         }
         replicas.exchange(node);
         call.step("Starting %s on %s".formatted(module, node));
-        if (!promotion.returned()
-                || !Objects.requireNonNull(pair.get(node)).state().state().serves()) {
+        if (!promotion.returned() || !move.primaries().contains(node)) {
             nodes.stop(node, module);
             nodes.run(node, ControlOperations.PRIMFORCE.forModule(module));
         }
@@ -73,34 +71,19 @@ record Failback(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
         finish(plan, pair.keySet(), call);
     }
 
-    private static String receiver(Promotion promotion, Map<String, Condition> pair, Call call)
-            throws CommandFailed {
+    private static String receiver(ReplicaMove move, Call call) throws CommandFailed {
         String module = call.module();
-        String named =
-                promotion.returned()
-                        ? promotion.receiver()
-                        : call.text(ReplicaOperations.RECEIVER).strip();
-        if (named.isEmpty() ? pair.isEmpty() : !pair.containsKey(named)) {
+        String node = move.failbackReceiver(call.text(ReplicaOperations.RECEIVER).strip());
+        if (!move.pair().containsKey(node)) {
             throw new CommandFailed(
                             Code.UNREACHABLE,
-                            named.isEmpty()
+                            node.isEmpty()
                                     ? "no reachable node has the module " + module
-                                    : "%s is not a reachable node of %s".formatted(named, module))
+                                    : "%s is not a reachable node of %s".formatted(node, module))
                     .advise(
                             "start the servers of the pair, or set up new ones as \"The day of the disaster\" in the manual describes");
         }
-        // The nearer a node's data is to the replica's, the less is sent.
-        Comparator<String> preference =
-                Comparator.comparing((String node) -> !node.equals(promotion.receiver()))
-                        .thenComparing(
-                                node ->
-                                        switch (Objects.requireNonNull(pair.get(node)).copy()) {
-                                            case GOOD -> 0;
-                                            case SAME -> 1;
-                                            case NEW -> 3;
-                                            default -> 2;
-                                        });
-        return named.isEmpty() ? Collections.min(pair.keySet(), preference) : named;
+        return node;
     }
 
     private static String describe(Promotion promotion, String node) {

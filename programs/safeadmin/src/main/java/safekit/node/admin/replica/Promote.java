@@ -10,8 +10,8 @@ import safekit.api.Problem.Code;
 import safekit.api.backup.RestorePlan;
 import safekit.api.catalog.ReplicaOperations;
 import safekit.api.replica.ReplicaState;
-import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.status.Condition;
+import safekit.core.diagnostics.status.ReplicaMove;
 import safekit.core.replication.replica.Promotion;
 import safekit.core.replication.replica.RecoveryPoint;
 import safekit.core.replication.replica.ReplicaPlan;
@@ -31,23 +31,13 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
         if (!pair.isEmpty()) {
             var _ = replicas.entries().exchangeWithAll(); // A failing node must not prevent this.
         }
-        Promotion earlier = replicas.promotion(module);
+        var move = new ReplicaMove(pair, replicas.promotion(module));
+        ReplicaMove.Kind kind = move.promotionKind();
         PointStore store = StoreVolume.of(plan).open();
-        List<String> primaries =
-                pair.entrySet().stream()
-                        .filter(each -> each.getValue().state().state().serves())
-                        .map(Map.Entry::getKey)
-                        .toList();
         RecoveryPoint chosen = PointChoice.in(store, call);
-        String summary =
-                earlier != null
-                        ? planResumption(earlier, pair, call)
-                        : primaries.isEmpty()
-                                ? planLoss(chosen, pair, call)
-                                : planMove(primaries, call);
         if (!Consent.isGiven(
                 call,
-                summary,
+                describe(move, chosen, call),
                 "The application runs on %s as the module %s. Clients must use %s."
                         .formatted(plan.node(), plan.siteModule(), address(plan)))) {
             return;
@@ -58,13 +48,14 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
         if (!site.isConfigured()) {
             prepare(site, store, chosen, call);
         }
-        if (earlier == null && !primaries.isEmpty()) {
+        if (kind == ReplicaMove.Kind.PLANNED) {
+            String primary = move.primaries().getFirst();
             call.step("Stopping %s on the pair".formatted(module));
-            nodes.run(primaries.getFirst(), ReplicaOperations.HAND_OVER.forModule(module));
-            replicas.exchange(primaries.getFirst());
+            nodes.run(primary, ReplicaOperations.HAND_OVER.forModule(module));
+            replicas.exchange(primary);
         }
         keeper.stopReceiving(module);
-        if (earlier == null ? primaries.isEmpty() : earlier.returned()) {
+        if (kind == ReplicaMove.Kind.UNPLANNED || kind == ReplicaMove.Kind.UNDO_FAILBACK) {
             replicas.setPromotion(
                     module,
                     new Promotion(
@@ -125,6 +116,29 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
         restores.requireUnused(site.name());
     }
 
+    /** Returns the plan that the administrator must confirm, or refuses. */
+    private String describe(ReplicaMove move, RecoveryPoint point, Call call)
+            throws IOException, CommandFailed {
+        CommandFailed.require(
+                move.promotion() == null || !call.has(ReplicaOperations.AT),
+                "the replica is promoted already, so --at would discard data");
+        return switch (move.promotionKind()) {
+            case PLANNED -> planMove(move.primaries(), call);
+            case UNPLANNED -> planLoss(point, move.pair(), call);
+            case RESUME -> "The replica is promoted already, and keeps its data.";
+            case UNDO_FAILBACK -> planUndo(move, call);
+            case FAILED_BACK -> throw hasReturned(move, call);
+            case SECONDARY_RUNS ->
+                    throw new CommandFailed(
+                                    Code.CONFLICT,
+                                    call.module()
+                                            + " has a secondary, so it is still running or about to fail over")
+                            .advise(
+                                    "wait for that or, to promote anyway, first run %s on the secondary",
+                                    "safekit stop -m " + call.module());
+        };
+    }
+
     private String planMove(List<String> primaries, Call call) throws IOException, CommandFailed {
         String module = call.module();
         CommandFailed.require(
@@ -161,15 +175,6 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
                                     .formatted(module))
                     .advise("%s shows how much", "safekit replica promote --dry-run -m " + module);
         }
-        if (reachable.values().stream().anyMatch(each -> each.is(ModuleState.SECOND))) {
-            throw new CommandFailed(
-                            Code.CONFLICT,
-                            module
-                                    + " has a secondary, so it is still running or about to fail over")
-                    .advise(
-                            "wait for that or, to promote anyway, first run %s on the secondary",
-                            "safekit stop -m " + module);
-        }
         String age =
                 ReplicaState.age(
                         Math.max(0, System.currentTimeMillis() - point.epochMillis()) / 1000);
@@ -189,26 +194,22 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
                                 .formatted(module, String.join(" or ", reachable.keySet())));
     }
 
-    private static String planResumption(Promotion earlier, Map<String, Condition> pair, Call call)
-            throws CommandFailed {
-        CommandFailed.require(
-                !call.has(ReplicaOperations.AT),
-                "the replica is promoted already, so --at would discard data");
-        if (!earlier.returned()) {
-            return "The replica is promoted already, and keeps its data.";
+    private static String planUndo(ReplicaMove move, Call call) throws CommandFailed {
+        if (call.has(ReplicaOperations.PLANNED)) {
+            throw hasReturned(move, call);
         }
-        Condition receiver = pair.get(earlier.receiver());
-        if (call.has(ReplicaOperations.PLANNED)
-                || (receiver != null && receiver.state().state().serves())) {
-            throw new CommandFailed(
-                            Code.CONFLICT, "the application has returned to " + earlier.receiver())
-                    .advise(
-                            "complete that with %s",
-                            "safekit replica failback -m " + call.module());
-        }
+        String owner = Objects.requireNonNull(move.promotion()).owner();
         return "This undoes the failback to %1$s. Any changes that %1$s has made since will be missing."
-                        .formatted(earlier.receiver())
-                + (receiver == null ? "\nThat node is unreachable. " + TWO_SITES : "");
+                        .formatted(owner)
+                + (move.pair().containsKey(owner)
+                        ? ""
+                        : "\nThat node is unreachable. " + TWO_SITES);
+    }
+
+    private static CommandFailed hasReturned(ReplicaMove move, Call call) {
+        String owner = Objects.requireNonNull(move.promotion()).owner();
+        return new CommandFailed(Code.CONFLICT, "the application has returned to " + owner)
+                .advise("complete that with %s", "safekit replica failback -m " + call.module());
     }
 
     private String address(ReplicaPlan plan) throws IOException, CommandFailed {

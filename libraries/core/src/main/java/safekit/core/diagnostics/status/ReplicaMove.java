@@ -1,0 +1,89 @@
+package safekit.core.diagnostics.status;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import safekit.core.base.ModuleState;
+import safekit.core.replication.replica.Promotion;
+
+/**
+ * Decides how the application moves between a pair and its replica.
+ *
+ * @param pair the module's condition on each reachable node of the pair
+ * @param promotion null while the pair owns the application
+ */
+public record ReplicaMove(Map<String, Condition> pair, @Nullable Promotion promotion) {
+    /** What {@code replica promote} would do. */
+    public enum Kind {
+        /** The primary hands the application over, and nothing is lost. */
+        PLANNED,
+        /** The replica starts from a recovery point. */
+        UNPLANNED,
+        /** An earlier promotion is completed. */
+        RESUME,
+        /** The replica takes the application back from a node that has not started it. */
+        UNDO_FAILBACK,
+        /** Refused: the primary is only out of sight, or its secondary is about to take over. */
+        SECONDARY_RUNS,
+        /** Refused: the pair runs the application again, with newer data. */
+        FAILED_BACK
+    }
+
+    public List<String> primaries() {
+        return pair.entrySet().stream()
+                .filter(each -> each.getValue().state().state().serves())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    public Kind promotionKind() {
+        if (promotion != null) {
+            if (!promotion.returned()) {
+                return Kind.RESUME;
+            }
+            return primaries().contains(promotion.receiver())
+                    ? Kind.FAILED_BACK
+                    : Kind.UNDO_FAILBACK;
+        }
+        if (!primaries().isEmpty()) {
+            return Kind.PLANNED;
+        }
+        return pair.values().stream().anyMatch(each -> each.is(ModuleState.SECOND))
+                ? Kind.SECONDARY_RUNS
+                : Kind.UNPLANNED;
+    }
+
+    /**
+     * The node that a failback goes to, which may be unreachable. Empty if there is no candidate.
+     *
+     * @param requested the administrator's choice, or empty
+     */
+    public String failbackReceiver(String requested) {
+        Promotion current = Objects.requireNonNull(promotion);
+        if (current.returned()) {
+            return current.receiver();
+        }
+        if (!requested.isEmpty()) {
+            return requested;
+        }
+        if (pair.containsKey(current.receiver())) {
+            return current.receiver();
+        }
+        return pair.entrySet().stream()
+                .min(Comparator.comparingInt(each -> distance(each.getValue().copy())))
+                .map(Map.Entry::getKey)
+                .orElse("");
+    }
+
+    /** The nearer a node's data is to the replica's, the less is sent. */
+    private static int distance(Condition.Copy copy) {
+        return switch (copy) {
+            case GOOD -> 0;
+            case SAME -> 1;
+            case OLD, MIXED, NONE -> 2;
+            case NEW -> 3;
+        };
+    }
+}
