@@ -217,7 +217,7 @@ class ArbiterCommandsTest {
             named = "safekit.older",
             matches = ".+",
             disabledReason = "runs in the suite lab/mixed-versions")
-    void mixed_versions_refuse_an_arbiter_until_all_three_nodes_are_upgraded() {
+    void mixed_versions_refuse_an_arbiter_and_a_replica_until_all_three_nodes_are_upgraded() {
         for (Node node : servers.nodes()) {
             node.changeVersion(Path.of(System.getProperty("safekit.older")));
         }
@@ -230,6 +230,7 @@ class ArbiterCommandsTest {
         upgrade(node1);
         String older = " runs an older SafeKit release, which does not support an arbiter";
         refused(add(node1, "node3"), "node2" + older);
+        refused(node1.attempt("replica", "add", "node3"), "node2 runs an older SafeKit release");
         node1.sh(ADD_BY_HAND).orThrow();
         refused(node1.safekit("-H", "node1,node2", "-E", "app"), "node2" + older);
         node2.sh(ADD_BY_HAND).orThrow();
@@ -242,6 +243,7 @@ class ArbiterCommandsTest {
         upgrade(node2);
         node3.changeVersion(Path.of(System.getProperty("safekit.older")));
         refused(add(node1, "node3"), "node3" + older);
+        refused(node1.attempt("replica", "add", "node3"), "its version of SafeKit is too old");
         upgrade(node3);
         assertThat(add(node1, "node3").orThrow().out()).contains("protects app from split brain");
         node1.host().powerOff();

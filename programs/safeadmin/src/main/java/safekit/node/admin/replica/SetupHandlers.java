@@ -73,6 +73,9 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
         ReplicaPlan before = replicas.find(module.name());
         ReplicaPlan wanted = planned(before, module, call);
         check(wanted, module, config);
+        if (before == null) {
+            requireUpgradedPair(module, call);
+        }
         new SiteModule(nodes, wanted)
                 .derive(
                         Files.readAllBytes(module.userConf().resolve("userconfig.xml")),
@@ -200,6 +203,28 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
                 FreedDirectories.of(config).stream()
                         .noneMatch(Path.of(plan.directory())::startsWith),
                 "--store must be outside the replicated directories");
+    }
+
+    /** An older node would keep running the application after a promotion. */
+    private void requireUpgradedPair(ModuleHome module, Call call)
+            throws IOException, CommandFailed {
+        for (String node : nodes.context().nodes().of(module)) {
+            try {
+                nodes.ask(
+                        node, ReplicaOperations.LIST.forModule(module.name()), Nodes.QUERY_TIMEOUT);
+            } catch (IOException | CommandFailed e) {
+                if (Refusal.UNKNOWN_OPERATION.isIn(String.valueOf(e.getMessage()))) {
+                    throw new CommandFailed(
+                                    Code.UNSUPPORTED,
+                                    node
+                                            + " runs an older SafeKit release, which does not support a replica")
+                            .advise("%s shows how to upgrade it", "safekit upgrade plan");
+                }
+                call.warnWithLabel(
+                        "cannot check whether %s supports a replica: %s"
+                                .formatted(node, e.getMessage()));
+            }
+        }
     }
 
     /** Those of the replicated directories, as {@code uid:name}. */
