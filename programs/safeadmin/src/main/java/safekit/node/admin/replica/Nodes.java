@@ -108,7 +108,10 @@ record Nodes(DaemonContext context) {
         return context.client().ask(node, query, NodeClient::request, NodeClient.after(timeout));
     }
 
-    /** Runs a step that must not end when the administrator's connection does. */
+    /**
+     * Runs a step that must not end when the administrator's connection does. It takes as long as
+     * the module's scripts do; TCP keepalive ends it if the node is lost.
+     */
     void run(String node, Arguments<?> step) throws IOException, CommandFailed {
         try {
             String _ =

@@ -1,19 +1,27 @@
 package safekit.node.admin.replica.store;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.stream.Stream;
-import safekit.linux.concurrent.Deadline;
 import safekit.linux.process.Program;
 import safekit.node.admin.restore.Programs;
 
 /** Runs the programs that manage file systems. */
 public final class Tool {
+    /** Only a hanging disk takes this long. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
     private Tool() {}
 
     /** Fails with the program's error output. */
     public static String run(Object... words) throws IOException {
         Program.Result result =
-                Program.of(Stream.of(words).map(String::valueOf).toList()).run(Deadline.UNLIMITED);
+                Program.of(Stream.of(words).map(String::valueOf).toList()).run(TIMEOUT);
+        if (result.killed()) {
+            throw new IOException(
+                    "%s has not ended within %d minutes; dmesg shows whether a disk hangs"
+                            .formatted(words[0], TIMEOUT.toMinutes()));
+        }
         if (!result.succeeded()) {
             throw new IOException(words[0] + " has failed: " + Programs.oneLine(result.errors()));
         }
