@@ -49,6 +49,9 @@ final class FeedSession implements Link.Listener, AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(50);
     private static final long BUFFER_BYTES = 128 << 20;
 
+    /** Nobody waits for the replica, and larger batches take less CPU time from the application. */
+    private static final Duration BATCH_DELAY = Duration.ofMillis(20);
+
     /** What may wait on the heap to be compressed and encrypted. A catch-up takes up to half. */
     private static final long MAX_QUEUED_BYTES = 32 << 20;
 
@@ -91,6 +94,7 @@ final class FeedSession implements Link.Listener, AutoCloseable {
                         "replica",
                         settings.packetBytes());
         keepAlive = new PeriodicTask("replica keep-alive", ReplicaAddress.KEEP_ALIVE, this::tick);
+        link.setBatchDelay(BATCH_DELAY);
         link.start();
         keepAlive.start();
     }

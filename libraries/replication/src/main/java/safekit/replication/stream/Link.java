@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.ByteChannel;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import safekit.core.protocol.bytes.Refusal;
@@ -48,10 +49,8 @@ public final class Link {
     /** Above this many queued bytes, the link's writer thread sends them instead of the caller. */
     private static final int DIRECT_MAX = 64 << 10;
 
-    /** {@link #flushLater} batches up to this many bytes, for at most {@link #BATCH_NANOS}. */
+    /** {@link #flushLater} batches up to this many bytes, for at most {@link #batchNanos}. */
     private static final int BATCH_BYTES = 256 << 10;
-
-    private static final long BATCH_NANOS = 2_000_000;
 
     private static final int DIRECT_TURNS = 2;
     private static final int IO_BUFFER_BYTES = BufferPool.DEFAULT_BYTES;
@@ -70,6 +69,7 @@ public final class Link {
     private final boolean peerSupportsReplicas;
     private ByteBuffer in;
     private int smallReads;
+    private long batchNanos = 2_000_000;
 
     /** Buffers between the socket and arrays, one for each direction. */
     private final ByteBuffer readBuffer = ByteBuffer.allocateDirect(IO_BUFFER_BYTES);
@@ -115,6 +115,11 @@ public final class Link {
 
     public boolean peerSupportsReplicas() {
         return peerSupportsReplicas;
+    }
+
+    /** Must be called before {@link #start}. */
+    public void setBatchDelay(Duration delay) {
+        batchNanos = delay.toNanos();
     }
 
     /** Starts both threads. */
@@ -319,8 +324,8 @@ public final class Link {
         while (!flushRequested && !batching && !closed.get()) {
             LockSupport.park(this);
         }
-        long deadline = System.nanoTime() + BATCH_NANOS;
-        for (long left = BATCH_NANOS;
+        long deadline = System.nanoTime() + batchNanos;
+        for (long left = batchNanos;
                 left > 0 && !flushRequested;
                 left = deadline - System.nanoTime()) {
             LockSupport.parkNanos(this, left);
