@@ -99,6 +99,7 @@ boot_guests() { # release, guests
     mkdir -p "$work" "$sockets"
     trap remove_guests EXIT
     cp "$vms/start-kernel" "$work"
+    cc -O2 -Wall -Werror -shared -fPIC -Wl,-z,now -o "$work/pad-xstate.so" "$vms/pad-xstate.c"
     make_network
     configure_ssh
     for guest in "${@:2}"; do
