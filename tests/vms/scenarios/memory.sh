@@ -9,12 +9,17 @@ on "$starved" sysctl -q vm.min_free_kbytes=24000
 processes=$(safekit_processes "$starved")
 [ "$(wc -l <<<"$processes")" = 2 ] || fail "expected safeadmin and one module process, not: $processes"
 # Linux 6.1 can thrash for many minutes before it kills. After 10 s, ask it to choose a victim.
+# The thrashing begins long before the last page cache is gone, and must not slow this program down.
 on "$starved" tee /run/limit-thrashing >/dev/null <<'END'
-until [[ $(</proc/meminfo) =~ MemAvailable:\ *[0-9]{1,4}\ kB ]]; do read -rt 1; done
-read -rt 10
-if [[ $(</proc/vmstat) == *'oom_kill 0'* ]]; then echo f >/proc/sysrq-trigger; fi
+syscall(151, 3) == 0 or die "mlockall: $!";
+sub figure { open my $file, '<', "/proc/$_[0]" or die $!; (map /^$_[1]\s+(\d+)/, <$file>)[0] }
+sleep 1 until figure('meminfo', 'MemAvailable:') < 32000;
+sleep 10;
+exit if figure('vmstat', 'oom_kill');
+open my $trigger, '>', '/proc/sysrq-trigger' or die $!;
+print $trigger 'f';
 END
-on "$starved" systemd-run --quiet --nice=-20 sh -c 'sleep infinity | bash /run/limit-thrashing'
+on "$starved" systemd-run --quiet --nice=-20 perl /run/limit-thrashing
 if sql "$(address_of "$starved") keepalives_idle=$deadline keepalives_count=1" \
     -c "set work_mem = '100GB'; set jit = off; set statement_timeout = '${deadline}s'" \
     -c "select count(distinct repeat('x', 100000) || n) from generate_series(1, 100000) n" 2>>"$work/client.log"; then
