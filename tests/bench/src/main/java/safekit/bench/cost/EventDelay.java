@@ -34,7 +34,7 @@ public final class EventDelay {
         }
         Figure figure = Figure.median("event_between_nodes", "ms", remote, local);
         report.add(figure);
-        report.add(figure.at("_max", 100));
+        report.view(figure.at("_max", 100));
     }
 
     private static double delay(EventStream stream, int value) {

@@ -26,7 +26,7 @@ public final class Writes {
                 Inside.syncedAppends(node.host(), count, node.replicated(), plain);
         var figure =
                 Figure.median("append_fsync_" + state, "us", times.getFirst(), times.getLast());
-        report.add(figure);
-        report.add(figure.p99());
+        report.add(figure.summary());
+        report.add(figure.p99().summary());
     }
 }

@@ -36,6 +36,15 @@ public record Figure(
         return new Figure(name + suffix, unit, chosen, samples, baselines);
     }
 
+    /** Keeps only the shown values, for a figure with too many samples to store. */
+    public Figure summary() {
+        return new Figure(name, unit, percent, shown(samples), shown(baselines));
+    }
+
+    private List<Double> shown(List<Double> values) {
+        return values.isEmpty() ? values : List.of(Percentile.of(values, percent));
+    }
+
     /**
      * The line of the report: `area.figure value unit baseline ratio`, with two dashes when there
      * is no baseline.

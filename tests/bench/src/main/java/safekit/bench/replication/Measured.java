@@ -112,11 +112,15 @@ final class Measured {
         }
         String full = name + "." + label(target, baseline);
         var figure = Figure.median(full, unit(name), values, others);
-        report.add(figure);
         if (name.endsWith(LATENCY)) {
-            report.view(figure.p99());
+            report.add(figure.summary());
+            report.add(figure.p99().summary());
             report.view(figure.at("_p99.9", 99.9));
             report.view(figure.at("_max", 100));
+        } else if (baseline.equals(Target.RAW)) {
+            report.add(figure);
+        } else {
+            report.view(figure);
         }
     }
 
@@ -135,7 +139,7 @@ final class Measured {
         double micros =
                 Percentile.of(values, Percentile.MEDIAN) - Percentile.of(others, Percentile.MEDIAN);
         String full = name.replace(LATENCY, "_added") + "." + label(target, baseline);
-        report.view(Figure.median(full, "us", List.of(micros), List.of()));
+        report.add(Figure.median(full, "us", List.of(micros), List.of()));
     }
 
     private static String label(String target, String baseline) {

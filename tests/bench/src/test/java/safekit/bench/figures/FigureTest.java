@@ -46,4 +46,11 @@ class FigureTest {
         var figure = Figure.median("append", "us", List.of(1.0, 2.0, 30.0), List.of(1.0, 1.0, 5.0));
         assertThat(figure.p99().line("a")).isEqualTo("a.append_p99 30.0 us 5.0 6.00");
     }
+
+    @Test
+    void a_summary_has_only_the_values_of_its_line() {
+        var figure = Figure.median("append", "us", List.of(1.0, 2.0, 30.0), List.of(1.0, 1.0, 5.0));
+        assertThat(figure.p99().summary().samples()).containsExactly(30.0);
+        assertThat(figure.p99().summary().baselines()).containsExactly(5.0);
+    }
 }
