@@ -29,7 +29,7 @@ checkout = rm -rf target/before && git clone -q . target/before && git -C target
 LONG_LAB := mvn -B -pl tests/lab test -Pacceptance -Dlab.java.options= -Dtest.compiler.level=4
 
 .PHONY: help prepare-demo prepare-test prepare-packages part check formatted lint lint-workflows format dist tree \
-    test-classes packages old-packages release watch-cost screenshot site demo bench charts soak fuzz endurance \
+    test-classes packages old-packages release screenshot site demo bench charts soak fuzz endurance \
     days classes sim clean
 
 help:
@@ -129,10 +129,6 @@ target/packages-of/%:
 lint-workflows:
 	packaging/prepare workflows
 	target/actionlint/bin/actionlint
-
-watch-cost: $(if $(DEB),,packages)
-	for purpose in test try-packages applications; do packaging/prepare $$purpose || exit; done
-	tests/applications/watch-cost $(or $(DEB),target/packages/*.deb) $(ARGS)
 
 screenshot: prepare-test $(BUILT)
 	$(MVN) compile -pl tests/lab

@@ -32,6 +32,7 @@ public final class Main {
                     new ResyncArea(),
                     ScriptArea.SCALE,
                     new SimArea(),
+                    ScriptArea.WATCH,
                     new WebArea());
     private static final Path RESULTS = Path.of("target/bench");
     private static final int FAILED = 1;

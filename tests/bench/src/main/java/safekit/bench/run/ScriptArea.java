@@ -28,6 +28,12 @@ record ScriptArea(String name, String script, List<String> targets, String condi
                     "tests/applications/scale",
                     List.of("1x", "10x"),
                     "1x: PostgreSQL with 1.8 GB, and 100,000 small files; default settings, no arbiter");
+    static final Area WATCH =
+            new ScriptArea(
+                    "watch",
+                    "tests/applications/watch-cost",
+                    List.of("safekit"),
+                    "CPU time on the primary: all of it, the watch's threads, and the kernel's share of the watch");
 
     @Override
     public void describe(Report report) {
