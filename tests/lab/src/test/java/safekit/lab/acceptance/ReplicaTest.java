@@ -206,7 +206,10 @@ class ReplicaTest {
         sh(node1, "printf missed >replicated/missed");
         node1.safekit("-H", "*", "-E", "notes").orThrow();
         node1.swap().becomes("SECOND Ready");
-        awaitStatus(node1, "REPLICA_LAGGING");
+        Await.until(
+                "the new primary reports the lag, which it tolerates for a minute",
+                PROGRESS,
+                () -> node1.safekit("status").out().contains("REPLICA_LAGGING"));
         replica.boot();
         write(node2, "second");
         assertThat(restored("")).isEqualTo("second");
