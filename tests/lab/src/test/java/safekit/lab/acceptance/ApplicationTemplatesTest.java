@@ -181,6 +181,8 @@ class ApplicationTemplatesTest extends OnServers {
     void nginx_answers_on_each_server_and_is_started_again_when_it_is_killed() {
         String file = node1.host().disk().resolve("nginx.conf").toString();
         client("sh", "-c", "for i in $(seq 101 130); do ip addr add 10.77.0.$i/24 dev eth0; done");
+        // nginx would create its temporary directories on the machine, which other tests watch.
+        nodes.forEach(node -> node.sh("mount -t tmpfs tmpfs /var/lib/nginx").orThrow());
         List<Node> farm =
                 nodes.stream()
                         .map(
