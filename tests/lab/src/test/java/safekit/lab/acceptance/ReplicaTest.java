@@ -191,7 +191,13 @@ class ReplicaTest {
         sh(replica, "printf promoted >replicated/file");
         node2.boot();
         command(replica, "failback");
+        // The worst order: heartbeats make node2 give up before node1 learns of the failback.
+        sh(
+                node1,
+                "nft 'table inet late { chain in { type filter hook input priority 0; iif != lo meta l4proto tcp drop; }; }'");
         pair.lab().heal();
+        node2.becomes("STOP NotReady");
+        sh(node1, "nft delete table inet late");
         pair.converges();
         assertThat(content(node1)).isEqualTo("promoted");
         assertThat(sh(node1, "grep -rl outdated var/modules/notes/quarantine")).isNotEmpty();

@@ -31,6 +31,16 @@ public record ReplicaMove(Map<String, Condition> pair, @Nullable Promotion promo
         FAILED_BACK
     }
 
+    /** How a node that has missed a failback returns to the pair. */
+    public enum Rejoin {
+        /** It resyncs from the owner, which runs the application. */
+        RESYNC,
+        /** It starts the owner as primary again, and then resyncs. */
+        RESTART_OWNER,
+        /** The owner is unreachable, or an administrator has stopped it. */
+        STAY_STOPPED
+    }
+
     public List<String> primaries() {
         return pair.entrySet().stream()
                 .filter(each -> each.getValue().state().state().serves())
@@ -75,6 +85,19 @@ public record ReplicaMove(Map<String, Condition> pair, @Nullable Promotion promo
                 .min(Comparator.comparingInt(each -> distance(each.getValue().copy())))
                 .map(Map.Entry::getKey)
                 .orElse("");
+    }
+
+    /**
+     * What a node that has missed a failback does about its owner, after it has stopped itself. If
+     * their heartbeats met first, the owner may have stepped down, and then stops by itself because
+     * their data is unrelated.
+     */
+    public Rejoin rejoin(String owner) {
+        Condition condition = pair.get(owner);
+        if (condition == null || condition.end() == Condition.End.ORDERED) {
+            return Rejoin.STAY_STOPPED;
+        }
+        return condition.isReady() ? Rejoin.RESYNC : Rejoin.RESTART_OWNER;
     }
 
     /** The nearer a node's data is to the replica's, the less is sent. */

@@ -12,6 +12,7 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.diagnostics.status.Condition.Copy;
 import safekit.core.diagnostics.status.ReplicaMove.Kind;
+import safekit.core.diagnostics.status.ReplicaMove.Rejoin;
 import safekit.core.replication.replica.Promotion;
 import safekit.core.replication.replica.ReplicaPlan;
 
@@ -57,6 +58,27 @@ class ReplicaMoveTest {
             String node, ModuleState state, Kind expected) {
         assertThat(new ReplicaMove(only(node, state), RETURNED).promotionKind())
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ALONE, Ready, RUNS, RESYNC",
+        "WAIT, Transient, RUNS, RESTART_OWNER",
+        "STOP, NotReady, RUNS, RESTART_OWNER",
+        "STOP, NotReady, BY_ITSELF, RESTART_OWNER",
+        "STOP, NotReady, ORDERED, STAY_STOPPED"
+    })
+    void a_node_that_has_missed_a_failback_restarts_the_owner_unless_an_administrator_stopped_it(
+            ModuleState state, Substate substate, Condition.End end, Rejoin expected) {
+        var display = new DisplayState(state, substate);
+        var owner = new Condition(display, Copy.OLD, -1, "", end, "", null, null);
+        assertThat(new ReplicaMove(Map.of("node2", owner), null).rejoin("node2"))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void a_node_that_has_missed_a_failback_stays_stopped_while_the_owner_is_unreachable() {
+        assertThat(new ReplicaMove(Map.of(), null).rejoin("node2")).isEqualTo(Rejoin.STAY_STOPPED);
     }
 
     @Test

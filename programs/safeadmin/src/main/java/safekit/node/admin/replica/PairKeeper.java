@@ -15,7 +15,7 @@ import safekit.api.catalog.ControlOperations;
 import safekit.api.replica.ReplicaState;
 import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.problem.Problem;
-import safekit.core.diagnostics.status.Condition;
+import safekit.core.diagnostics.status.ReplicaMove;
 import safekit.core.diagnostics.status.ReplicaVerdict;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
@@ -107,13 +107,11 @@ final class PairKeeper {
             nodes.stop(nodes.own(), name);
             new ResyncHandlers(context, restore.mirrors().records()).beginOverwrite(module, false);
             replicas.setSoleCopy(name, null);
-            Condition owner = nodes.conditions(name).get(sole);
-            if (owner == null || owner.is(ModuleState.STOP)) {
+            ReplicaMove.Rejoin rejoin = new ReplicaMove(nodes.conditions(name), null).rejoin(sole);
+            if (rejoin == ReplicaMove.Rejoin.STAY_STOPPED) {
                 return;
             }
-            if (!owner.state().isReady()) {
-                // The heartbeats were faster than this record, and it has stepped down for this
-                // node.
+            if (rejoin == ReplicaMove.Rejoin.RESTART_OWNER) {
                 nodes.stop(sole, name);
                 nodes.run(sole, ControlOperations.PRIM.forModule(name));
                 nodes.run(sole, ControlOperations.WAITSTART.forModule(name));
