@@ -191,7 +191,39 @@ class ReplicaTest {
         sh(replica, "printf promoted >replicated/file");
         node2.boot();
         command(replica, "failback");
-        // The worst order: heartbeats make node2 give up before node1 learns of the failback.
+        reconnectOutdatedNode1();
+    }
+
+    @Test
+    void a_node_that_has_missed_a_planned_move_there_and_back_gives_its_data_up() {
+        pair.lab().cut(Cut.around("node1"));
+        pair.nodes().forEach(node -> node.becomes("ALONE Ready"));
+        sh(node1, "printf outdated >replicated/file");
+        write(node2, "second");
+        command(replica, "promote --planned");
+        sh(replica, "printf promoted >replicated/file");
+        command(replica, "failback");
+        reconnectOutdatedNode1();
+    }
+
+    @Test
+    void a_node_that_has_missed_one_failback_can_receive_the_next() {
+        node2.host().powerOff();
+        node1.becomes("ALONE Ready");
+        command(replica, "promote --planned");
+        command(replica, "failback");
+        write(node1, "second");
+        command(replica, "promote --planned");
+        sh(replica, "printf promoted >replicated/file");
+        node2.boot();
+        command(replica, "failback --to node2");
+        pair.converges();
+        assertThat(node2.state()).isEqualTo("PRIM Ready");
+        assertThat(content(node2)).isEqualTo("promoted");
+    }
+
+    /** The worst order: heartbeats make node2 give up before node1 learns of the failback. */
+    private void reconnectOutdatedNode1() {
         sh(
                 node1,
                 "nft 'table inet late { chain in { type filter hook input priority 0; iif != lo meta l4proto tcp drop; }; }'");

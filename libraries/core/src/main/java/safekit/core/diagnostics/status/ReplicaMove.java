@@ -37,7 +37,7 @@ public record ReplicaMove(Map<String, Condition> pair, @Nullable Promotion promo
         RESYNC,
         /** It starts the owner as primary again, and then resyncs. */
         RESTART_OWNER,
-        /** The owner is unreachable, or an administrator has stopped it. */
+        /** The owner is unreachable, lacks complete data, or was stopped for another reason. */
         STAY_STOPPED
     }
 
@@ -87,6 +87,12 @@ public record ReplicaMove(Map<String, Condition> pair, @Nullable Promotion promo
                 .orElse("");
     }
 
+    /** Whether the peer of a failback's receiver may have continued with the old data. */
+    public boolean peerMayHaveDiverged() {
+        Promotion current = Objects.requireNonNull(promotion);
+        return !current.lossless() || pair.keySet().stream().allMatch(current.receiver()::equals);
+    }
+
     /**
      * What a node that has missed a failback does about its owner, after it has stopped itself. If
      * their heartbeats met first, the owner may have stepped down, and then stops by itself because
@@ -94,10 +100,17 @@ public record ReplicaMove(Map<String, Condition> pair, @Nullable Promotion promo
      */
     public Rejoin rejoin(String owner) {
         Condition condition = pair.get(owner);
-        if (condition == null || condition.end() == Condition.End.ORDERED) {
+        if (condition == null
+                || condition.copy() == Condition.Copy.NEW
+                || condition.copy() == Condition.Copy.MIXED) {
             return Rejoin.STAY_STOPPED;
         }
-        return condition.isReady() ? Rejoin.RESYNC : Rejoin.RESTART_OWNER;
+        boolean hasSteppedDown = condition.copy() == Condition.Copy.OLD;
+        return switch (condition.end()) {
+            case RUNS -> condition.isReady() ? Rejoin.RESYNC : Rejoin.RESTART_OWNER;
+            case BY_ITSELF -> hasSteppedDown ? Rejoin.RESTART_OWNER : Rejoin.STAY_STOPPED;
+            case ORDERED, NEVER_RAN -> Rejoin.STAY_STOPPED;
+        };
     }
 
     /** The nearer a node's data is to the replica's, the less is sent. */

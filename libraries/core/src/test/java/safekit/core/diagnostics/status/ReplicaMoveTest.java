@@ -62,16 +62,19 @@ class ReplicaMoveTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ALONE, Ready, RUNS, RESYNC",
-        "WAIT, Transient, RUNS, RESTART_OWNER",
-        "STOP, NotReady, RUNS, RESTART_OWNER",
-        "STOP, NotReady, BY_ITSELF, RESTART_OWNER",
-        "STOP, NotReady, ORDERED, STAY_STOPPED"
+        "ALONE, Ready, GOOD, RUNS, RESYNC",
+        "WAIT, Transient, OLD, RUNS, RESTART_OWNER",
+        "STOP, NotReady, OLD, RUNS, RESTART_OWNER",
+        "STOP, NotReady, OLD, BY_ITSELF, RESTART_OWNER",
+        "STOP, NotReady, GOOD, BY_ITSELF, STAY_STOPPED",
+        "STOP, NotReady, OLD, ORDERED, STAY_STOPPED",
+        "WAIT, NotReady, NEW, RUNS, STAY_STOPPED",
+        "WAIT, NotReady, MIXED, RUNS, STAY_STOPPED"
     })
-    void a_node_that_has_missed_a_failback_restarts_the_owner_unless_an_administrator_stopped_it(
-            ModuleState state, Substate substate, Condition.End end, Rejoin expected) {
+    void a_node_that_has_missed_a_failback_restarts_an_owner_that_has_stepped_down(
+            ModuleState state, Substate substate, Copy copy, Condition.End end, Rejoin expected) {
         var display = new DisplayState(state, substate);
-        var owner = new Condition(display, Copy.OLD, -1, "", end, "", null, null);
+        var owner = new Condition(display, copy, -1, "", end, "", null, null);
         assertThat(new ReplicaMove(Map.of("node2", owner), null).rejoin("node2"))
                 .isEqualTo(expected);
     }
@@ -79,6 +82,17 @@ class ReplicaMoveTest {
     @Test
     void a_node_that_has_missed_a_failback_stays_stopped_while_the_owner_is_unreachable() {
         assertThat(new ReplicaMove(Map.of(), null).rejoin("node2")).isEqualTo(Rejoin.STAY_STOPPED);
+    }
+
+    @Test
+    void a_peer_may_have_diverged_unless_the_move_was_planned_and_it_is_reachable() {
+        Promotion planned = new Promotion(PLAN, 0, "", true, "node1", false);
+        Condition stopped = Condition.shutDown(Copy.SAME);
+        var both = Map.of("node1", stopped, "node2", stopped);
+        assertThat(new ReplicaMove(both, planned).peerMayHaveDiverged()).isFalse();
+        assertThat(new ReplicaMove(both, RETURNING).peerMayHaveDiverged()).isTrue();
+        assertThat(new ReplicaMove(Map.of("node1", stopped), planned).peerMayHaveDiverged())
+                .isTrue();
     }
 
     @Test

@@ -65,9 +65,7 @@ record Failback(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
                             .formatted(node, promotion.point(), node, module));
         }
         pair.remove(node);
-        if (pair.isEmpty()) {
-            replicas.setSoleCopy(module, node);
-        }
+        replicas.setSoleCopy(module, pair.isEmpty() ? node : null);
         finish(plan, pair.keySet(), call);
     }
 

@@ -235,10 +235,11 @@ final class PairKeeper {
             }
         }
         restore.requireUnused(name);
-        // The peer may have gone on with the old data, and must never win a split brain against
-        // this.
+        // Without common ids, such a peer cannot overwrite this data after a split brain.
+        boolean peerMayHaveDiverged =
+                new ReplicaMove(nodes.conditions(name), promotion).peerMayHaveDiverged();
         new ResyncHandlers(context, restore.mirrors().records())
-                .beginOverwrite(module, !promotion.lossless());
+                .beginOverwrite(module, peerMayHaveDiverged);
         failbacks.ensure(
                 new Receivers.Order(
                         promotion.plan(),
