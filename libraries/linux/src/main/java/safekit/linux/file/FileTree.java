@@ -2,8 +2,10 @@ package safekit.linux.file;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -24,6 +26,7 @@ import safekit.linux.sys.Scratch;
 public final class FileTree {
     private static final int WORKING_DIRECTORY = -100;
     private static final int EXCHANGE = 2;
+    private static final int DELETE_PASSES = 3;
 
     private FileTree() {}
 
@@ -113,17 +116,32 @@ public final class FileTree {
                 directory, PosixFilePermissions.fromString("rwx------"));
     }
 
-    /** Deletes the file or directory with everything below it, if it exists. */
+    /**
+     * Deletes the file or directory with everything below it, if it exists. Files may vanish or
+     * appear meanwhile, as SQLite's do when a reader closes or opens a database.
+     */
     public static void delete(Path path) throws IOException {
-        if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            return;
+        for (int pass = 1; Files.exists(path, LinkOption.NOFOLLOW_LINKS); pass++) {
+            try {
+                for (Path entry : entries(path)) {
+                    delete(entry);
+                }
+                Files.deleteIfExists(path);
+                return;
+            } catch (DirectoryNotEmptyException | NoSuchFileException changed) {
+                if (pass == DELETE_PASSES || !path.toString().equals(changed.getFile())) {
+                    throw changed;
+                }
+            }
         }
-        List<Path> all;
-        try (Stream<Path> paths = Files.walk(path)) {
-            all = paths.sorted(Comparator.reverseOrder()).toList();
+    }
+
+    private static List<Path> entries(Path path) throws IOException {
+        if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            return List.of();
         }
-        for (Path each : all) {
-            Files.delete(each);
+        try (Stream<Path> entries = Files.list(path)) {
+            return entries.sorted(Comparator.reverseOrder()).toList();
         }
     }
 
