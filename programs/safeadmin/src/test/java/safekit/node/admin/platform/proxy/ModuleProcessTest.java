@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -23,8 +24,9 @@ import safekit.core.protocol.local.LocalCodec;
 import safekit.core.protocol.local.LocalDecoder;
 import safekit.core.protocol.local.LocalMessage;
 import safekit.linux.net.Interfaces;
-import safekit.linux.net.VirtualAddress;
 import safekit.linux.process.ProcessIdentity;
+import safekit.linux.process.Program;
+import safekit.linux.sys.ColdCall;
 import safekit.node.fixture.Deadline;
 import safekit.node.fixture.TestHome;
 import safekit.node.setup.ModuleSetup;
@@ -36,6 +38,7 @@ import safekit.node.store.ModuleLog;
  */
 @Tag("extended")
 final class ModuleProcessTest {
+    private static final int CLONE_NEWNET = 0x40000000;
     private static final String ADDRESS = "127.84.30.100";
     private static final String VIP =
             """
@@ -55,12 +58,11 @@ final class ModuleProcessTest {
     }
 
     @AfterEach
-    void clean() throws IOException {
+    void clean() {
         Process last = started;
         if (last != null) {
             last.destroyForcibly();
         }
-        new VirtualAddress("lo", InetAddress.getByName(ADDRESS), 32, false).remove();
     }
 
     @Test
@@ -149,7 +151,21 @@ final class ModuleProcessTest {
         return Interfaces.read().owning(InetAddress.getByName(ADDRESS)) != null;
     }
 
+    /**
+     * Moves the test's thread, which ends with the test, and its future processes into a new
+     * network namespace. An address that appeared on the machine would abort the requests of the
+     * browsers in other suites.
+     */
+    private static void isolateNetwork() throws IOException {
+        ColdCall.of("unshare", 1).run(CLONE_NEWNET);
+        var up = Program.of("ip", "link", "set", "lo", "up").run(Duration.ofMinutes(1));
+        assertThat(up.succeeded()).as(up.errors()).isTrue();
+    }
+
     private Process launch(int number, String command) throws IOException {
+        if (started == null) {
+            isolateNetwork();
+        }
         var words = new ArrayList<String>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(List.of("-XX:+UseSerialGC", "-Xmx64m"));
