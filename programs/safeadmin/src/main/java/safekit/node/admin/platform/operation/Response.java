@@ -50,7 +50,8 @@ final class Response implements Reporter, Printer {
         if (json) {
             line(Json.write(result));
         } else {
-            result.print(this);
+            // Line by line, a `grep -q` would close the pipe early and fail the command.
+            batch(() -> result.print(this));
         }
         return result.exitCode();
     }
@@ -98,6 +99,10 @@ final class Response implements Reporter, Printer {
 
     @Override
     public synchronized void batch(Runnable work) {
+        if (batch != null) {
+            work.run();
+            return;
+        }
         batch = new ByteArrayOutputStream();
         try {
             work.run();

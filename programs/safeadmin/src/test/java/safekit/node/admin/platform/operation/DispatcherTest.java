@@ -19,8 +19,12 @@ import safekit.api.Progress;
 import safekit.api.Role;
 import safekit.api.catalog.ClusterOperations;
 import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.MonitoringOperations;
 import safekit.api.job.JobSummary;
 import safekit.api.job.JobSummary.State;
+import safekit.api.monitoring.StateReport;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
 import safekit.core.protocol.local.LocalMessage;
 import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
@@ -52,6 +56,7 @@ class DispatcherTest {
         private final StringBuilder err = new StringBuilder();
         private volatile boolean closed;
         private int code;
+        private int writes;
 
         @Override
         public void send(LocalMessage message) throws IOException {
@@ -60,6 +65,7 @@ class DispatcherTest {
             }
             if (message instanceof Output output) {
                 (output.stream() == 1 ? out : err).append(output.text());
+                writes++;
             }
         }
 
@@ -160,6 +166,19 @@ class DispatcherTest {
                 asked the module
                 Error: db does not stop: a script hangs; use safekit forcestop -m db
                 """);
+    }
+
+    @Test
+    void a_short_result_is_one_write_so_that_a_pipe_cannot_close_in_its_middle() {
+        var db = new StateReport.Module("db", ModuleState.PRIM, Substate.Ready);
+        handlers.add(
+                MonitoringOperations.STATE,
+                _ -> new StateReport(StateReport.View.LIST, List.of(db, db), 0L, null, null));
+
+        Terminal terminal = run(ADMIN, "state");
+
+        assertThat(terminal.out).hasLineCount(3);
+        assertThat(terminal.writes).isEqualTo(1);
     }
 
     @Test
