@@ -51,7 +51,8 @@ before_clean() { kill "${helpers[@]}" 2>/dev/null; }
 
 both() { logged both.log on node1 "$@" && logged both.log on node2 "$@"; }
 put_both() { tee "$work/node1$1" >"$work/node2$1" && chmod "${2:-644}" "$work"/node[12]"$1"; } # file, mode
-client() { outside timeout 20 chroot "$image" env LANG=C.UTF-8 "$@"; }
+# mosquitto_sub can survive SIGTERM if its server is lost in the middle of a request.
+client() { outside timeout --kill-after=5 20 chroot "$image" env LANG=C.UTF-8 "$@"; }
 optional() { if declare -F "$1_$2" >/dev/null; then "$1_$2"; fi; }
 init() { logged "$1.init" on node1 safekit init -m "$@" --yes; } # module, options
 refuses() { # pattern, options of init
