@@ -62,11 +62,12 @@ refuses() { # pattern, options of init
 connection() { tail -n 1 "$work/$1.init"; } # module: the command that init has printed
 
 is_farm() { [ "$1" = nginx ]; }
-# The journal is much cheaper to poll than safekit state.
-state_of() { on "$1" journalctl -b -n 50 -o cat --output-fields=SAFEKIT_STATE "SAFEKIT_MODULE=$2" | grep . | tail -n 1; }
+# The journal is much cheaper to poll than safekit state. Its last line can have an outdated
+# SAFEKIT_STATE, because checkers log from their own threads.
+state_of() { on "$1" journalctl -b -o cat -t safekit "SAFEKIT_MODULE=$2" | sed -n 's/.* | Local state //p' | tail -n 1; }
 is_in() { [[ $(state_of "$1" "$2") =~ ^($3) ]]; } # host, module, states
 reaches() { await 400 is_in "$@"; }
-is_paired() { [[ "$(state_of node1 "$1") $(state_of node2 "$1")" =~ ^((PRIM|SECOND|UP)\ Ready\ ?){2}$ ]]; }
+is_paired() { says '^((PRIM|SECOND|UP) Ready ){2}$' echo "$(state_of node1 "$1") $(state_of node2 "$1")"; }
 paired() { # module: waits for both nodes, and sets primary and secondary
     await 400 is_paired "$1"
     if is_in node2 "$1" PRIM; then primary=node2 secondary=node1; else primary=node1 secondary=node2; fi

@@ -8,7 +8,7 @@ arbiter='<arbiter node="node3" timeout="10s"/>'
 
 reaches_state() { # guest, state. It polls the journal, because starting Java would take most of the guest's CPU.
     # shellcheck disable=SC2016 # the guest expands it
-    on "$1" bash -c 'until states=$(journalctl -b -n 20 -o cat --output-fields=SAFEKIT_STATE SAFEKIT_MODULE=db)
+    on "$1" bash -c 'until states=$(journalctl -b -o cat -t safekit SAFEKIT_MODULE=db | grep "| Local state ")
         [[ $states =~ $0$ ]]; do sleep 4; done' "$2"
 }
 has_vip() { on "$1" ip -o address show to "$vip" | grep .; }
