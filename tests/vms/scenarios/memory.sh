@@ -1,6 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # sourced by ../run
 # A query exhausts the memory of the primary. The OOM killer must choose PostgreSQL and spare SafeKit.
-safekit_processes() { on "$1" pgrep -f 'safekit\.node\.(admin|module)\.Main'; }
+# A child has the command line of its parent until it has loaded its own program, hence the oldest match.
+safekit_processes() { for part in admin module; do on "$1" pgrep --oldest -f "safekit\.node\.$part\.Main"; done; }
 oom_victims() { on "$1" dmesg | sed -n 's/.*Out of memory: Killed process [0-9]* (\([^)]*\)).*/\1/p' | sort -u; }
 
 starved=$primary
@@ -30,4 +31,5 @@ await has_acknowledged $(($(acknowledged) + 20))
 # The kernel can thrash for longer than the arbiter's timeout before it kills, so a failover is correct too.
 if has_vip "$secondary" >/dev/null; then exchange_roles; fi
 await_pair
-[ "$(safekit_processes "$starved")" = "$processes" ] || fail "a process of SafeKit was restarted"
+survivors=$(safekit_processes "$starved")
+[ "$survivors" = "$processes" ] || fail "SafeKit's processes were ${processes//$'\n'/ }, and are ${survivors//$'\n'/ }"
