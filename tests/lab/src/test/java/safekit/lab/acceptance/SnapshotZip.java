@@ -56,7 +56,11 @@ record SnapshotZip(SortedMap<String, String> files) {
 
     /** A file of a node's newest dump. */
     String inDump(Node node, String name) {
-        return file(directories(node, "dump_").getLast() + name);
+        List<String> dumps = directories(node, "dump_");
+        if (dumps.isEmpty()) {
+            throw new AssertionError("no dump: " + file(top(node) + "missing.txt"));
+        }
+        return file(dumps.getLast() + name);
     }
 
     String file(String path) {
