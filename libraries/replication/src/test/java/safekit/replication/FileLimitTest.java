@@ -36,10 +36,11 @@ class FileLimitTest {
             try {
                 pair.beginCopy(GenerationComparison.Copy.EVERYTHING);
                 Host.until(() -> pair.primary.noted(REFUSAL));
+                // Once it may create the files, the secondary reaches its own limit and fails.
+                pair.secondary.await(Event.StreamDown.class);
             } finally {
                 creating.countDown();
             }
-            pair.secondary.await(Event.StreamDown.class);
         }
     }
 
