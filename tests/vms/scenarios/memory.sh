@@ -1,7 +1,9 @@
 # shellcheck shell=bash disable=SC2154 # sourced by ../run
 # A query exhausts the memory of the primary. The OOM killer must choose PostgreSQL and spare SafeKit.
-# A child has the command line of its parent until it has loaded its own program, hence the oldest match.
-safekit_processes() { for part in admin module; do on "$1" pgrep --oldest -f "safekit\.node\.$part\.Main"; done; }
+# A child has the command line of its parent until it has loaded its own program, but only one thread.
+safekit_processes() {
+    on "$1" ps -ww -eo pid,nlwp,args | awk '$2 > 1 && /safekit\.node\.(admin|module)\.Main/ { print $1 }'
+}
 oom_victims() { on "$1" dmesg | sed -n 's/.*Out of memory: Killed process [0-9]* (\([^)]*\)).*/\1/p' | sort -u; }
 
 starved=$primary
