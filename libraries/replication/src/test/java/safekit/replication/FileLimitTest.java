@@ -36,7 +36,7 @@ class FileLimitTest {
             try {
                 pair.beginCopy(GenerationComparison.Copy.EVERYTHING);
                 Host.until(() -> pair.primary.noted(REFUSAL));
-                // Once it may create the files, the secondary reaches its own limit and fails.
+                // Wait before the release: afterwards, the secondary may hit its own limit first.
                 pair.secondary.await(Event.StreamDown.class);
             } finally {
                 creating.countDown();
