@@ -2,7 +2,6 @@ package safekit.linux.file;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +57,7 @@ public final class LowerTree implements Closeable {
         this.root = root;
     }
 
-    /** Opens this directory. */
+    /** Opens this directory, by the rules of {@link PinnedPath}. */
     public static LowerTree open(Path directory) throws IOException {
         return open(directory, directory);
     }
@@ -77,13 +76,11 @@ public final class LowerTree implements Closeable {
 
     private static LowerTree open(Path directory, Path called, boolean acceptsFuse)
             throws IOException {
-        byte[] path = directory.toString().getBytes(StandardCharsets.UTF_8);
-        Scratch scratch = Scratch.mine();
-        int flags = OpenFlags.DIRECTORY | OpenFlags.CLOSE_ON_EXEC;
-        int top = Files.open(Files.NO_DIRECTORY, scratch.path(path), flags, 0);
-        if (top < 0) {
-            throw new CallFailed(called + " cannot be opened", -top);
+        int top;
+        try (PinnedPath pinned = PinnedPath.open(directory)) {
+            top = PathWalk.reopen(pinned.descriptor(), OpenFlags.DIRECTORY, called);
         }
+        Scratch scratch = Scratch.mine();
         try {
             boolean fuse = acceptsFuse && FileSystem.FUSE.holds(top);
             String problem = fuse ? "" : FileSystem.problem(top);

@@ -11,6 +11,8 @@
  * one, {@link safekit.linux.file.DirectoryEntries} lists a directory. Names are bytes. Results are
  * 0, a descriptor or a length, or the negated errno.
  *
+ * <p>{@link safekit.linux.file.PinnedPath} opens a path that an account other than root can change.
+ *
  * <p>{@link safekit.linux.file.SpaceReserve} and {@link safekit.linux.file.CopyOnWrite} keep the
  * product's own files writable on a full disk.
  */

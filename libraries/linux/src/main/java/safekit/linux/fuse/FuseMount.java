@@ -130,7 +130,7 @@ public final class FuseMount implements Closeable {
         try {
             long flags = restrictions(tree) | (served.isSnapshot() ? READ_ONLY : 0);
             MountCalls.mount("safekit:" + module, directory, type, flags, data);
-        } catch (CallFailed failed) {
+        } catch (IOException failed) {
             session.close();
             throw new IOException(
                     directory + ": cannot be mounted: " + failed.getMessage(), failed);

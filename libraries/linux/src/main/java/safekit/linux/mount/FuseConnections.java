@@ -86,7 +86,7 @@ public final class FuseConnections {
     static boolean areControlled() throws IOException {
         try {
             mountControl();
-        } catch (CallFailed notAllowed) {
+        } catch (CallFailed | NoSuchFileException notAllowed) {
             return false;
         }
         Mount control = MountTable.read().top(CONTROL);

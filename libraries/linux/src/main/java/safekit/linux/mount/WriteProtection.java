@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.file.PinnedPath;
 
 /**
  * A read-only bind mount of a directory over itself: programs of this host can read the replicated
@@ -39,6 +40,13 @@ public final class WriteProtection {
             throw new IOException(
                     "cannot protect " + directory + ": it is served by a " + top.type() + " mount");
         }
+        try (PinnedPath pinned = PinnedPath.open(directory)) {
+            cover(pinned);
+        }
+        return true;
+    }
+
+    private static void cover(PinnedPath directory) throws IOException {
         int tree = MountCalls.cloneTree(directory);
         try {
             long signature =
@@ -51,7 +59,6 @@ public final class WriteProtection {
         } finally {
             MountCalls.close(tree);
         }
-        return true;
     }
 
     /**

@@ -243,7 +243,7 @@ class LowerTreeTest {
     @Test
     void tells_why_a_directory_cannot_be_opened() {
         assertThatThrownBy(() -> LowerTree.open(directory.resolve("none")))
-                .hasMessageContaining("none cannot be opened: No such file or directory");
+                .hasMessageContaining("none: No such file or directory");
         assertThatThrownBy(() -> LowerTree.open(Path.of("/proc")))
                 .hasMessageContaining("/proc cannot be replicated: it is on ");
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.sys.AttributeCalls;
-import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Memory;
 import safekit.linux.sys.Scratch;
 
@@ -158,7 +159,9 @@ class WriteProtectionTest {
     void a_read_only_bind_mount_of_an_administrator_is_not_ours() throws Exception {
         int tree = MountCalls.cloneTree(directory);
         MountCalls.setAttributes(tree, MountCalls.READ_ONLY, 0, 0);
-        MountCalls.attach(tree, directory);
+        try (PinnedPath target = PinnedPath.open(directory)) {
+            MountCalls.attach(tree, target);
+        }
         MountCalls.close(tree);
         assertThat(WriteProtection.raised(directory)).isFalse();
         assertThat(WriteProtection.lift(directory)).isFalse();
@@ -167,7 +170,7 @@ class WriteProtectionTest {
     @Test
     void a_missing_directory_is_an_error() {
         assertThatThrownBy(() -> WriteProtection.raise(directory.resolve("none")))
-                .isInstanceOf(CallFailed.class)
+                .isInstanceOf(NoSuchFileException.class)
                 .hasMessageContaining("No such file or directory");
     }
 

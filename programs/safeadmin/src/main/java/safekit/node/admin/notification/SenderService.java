@@ -23,6 +23,7 @@ import safekit.core.diagnostics.notification.Target;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.web.ExternalText;
 import safekit.linux.file.DurableFile;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.sys.ProcFile;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.admin.platform.service.ServiceControl;
@@ -36,6 +37,7 @@ final class SenderService implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(SenderService.class.getName());
     private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration START_INTERVAL = Duration.ofSeconds(20);
+    private static final int MAX_REPORT_BYTES = 8192;
 
     private final Home home;
     private final ClusterCommands cluster;
@@ -301,7 +303,7 @@ final class SenderService implements AutoCloseable {
         if (!Files.isRegularFile(file(name), LinkOption.NOFOLLOW_LINKS)) {
             return "";
         }
-        return UntrustedFile.read(file(name));
+        return new String(PinnedPath.read(file(name), MAX_REPORT_BYTES), StandardCharsets.UTF_8);
     }
 
     @Override
