@@ -26,6 +26,7 @@ import safekit.linux.process.Script;
 import safekit.node.home.ModuleHome;
 import safekit.node.module.check.Checkers;
 import safekit.node.module.check.Programs;
+import safekit.node.module.check.ScriptChanges;
 import safekit.node.module.report.Journal;
 import safekit.node.module.report.ResourceBoard;
 import safekit.node.order.ModuleStart;
@@ -57,6 +58,7 @@ final class ModuleParts {
     private final ApplicationRecovery recovery = new ApplicationRecovery(this);
     private final MaxLoop maxLoop;
     private final Checkers checkers;
+    private final ScriptChanges scriptChanges;
 
     /** Whether it matters that a virtual address is not here. */
     private volatile BooleanSupplier missed = () -> true;
@@ -85,6 +87,7 @@ final class ModuleParts {
         this.journal = journal;
         this.scripts = scripts;
         this.loop = loop;
+        scriptChanges = new ScriptChanges(home.userBin());
         maintenance = new MaintenanceMode(new MaintenanceFiles(home).directive());
         store = new ResourceStore(home.resources());
         store.clear();
@@ -277,6 +280,11 @@ final class ModuleParts {
         processes.setActing(maintenance.acts());
     }
 
+    /** Call this before {@link #reconfigure}, outside the event loop. */
+    void readScripts() throws IOException {
+        scriptChanges.read();
+    }
+
     /**
      * Applies a new configuration, while no transition runs scripts. Afterwards the script {@code
      * update} runs. What has not changed goes on undisturbed.
@@ -290,7 +298,7 @@ final class ModuleParts {
             board.set("usersetting.boot", config.service().boot().word(), "safekit");
         }
         scripts.reconfigure(config.user());
-        checkers.reconfigure(config.checkers());
+        checkers.reconfigure(config.checkers(), scriptChanges.take());
         processes.reconfigure(config);
         windows.show();
         updateSoon();

@@ -200,6 +200,7 @@ final class Requests {
     private Answer config() {
         try {
             ModuleConfig next = ActiveConfig.complete(parts.home());
+            parts.readScripts();
             Replication.Move links = module.links();
             return inEventLoop(answer -> answer.complete(applyConfiguration(next, links)));
         } catch (IOException unusable) {

@@ -78,19 +78,34 @@ public final class Checkers implements AutoCloseable {
     /**
      * Applies a new configuration. Checkers that did not change go on. New ones have the value
      * init, and begin with the next {@link #show}.
+     *
+     * @param hasNewScripts whether a file in bin has changed. A program from that directory then
+     *     starts again, because it would go on running the previous files
      */
-    public void reconfigure(List<Checker> next) {
-        var present = entries.stream().map(entry -> entry.checker).toList();
-        var change = Replacement.of(present, next);
+    public void reconfigure(List<Checker> next, boolean hasNewScripts) {
+        List<Checker> present = configured();
+        if (hasNewScripts) {
+            present.stream()
+                    .filter(
+                            each ->
+                                    each instanceof Checker.Custom own
+                                            && !own.exec().startsWith("/"))
+                    .forEach(this::end);
+        }
+        var change = Replacement.of(configured(), next);
         change.ended().forEach(this::end);
         for (Checker each : change.begun()) {
             add(each);
             set(each, Resources.INIT);
         }
-        change.ended().stream()
+        present.stream()
                 .map(Checker::resource)
                 .filter(resource -> !isOwned(resource))
                 .forEach(results::remove);
+    }
+
+    private List<Checker> configured() {
+        return entries.stream().map(entry -> entry.checker).toList();
     }
 
     private void add(Checker checker) {

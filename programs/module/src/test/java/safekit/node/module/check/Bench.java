@@ -110,9 +110,13 @@ final class Bench implements AutoCloseable, Programs, Checkers.Results {
     }
 
     void reconfigure(Checker... next) throws Exception {
+        reconfigure(false, next);
+    }
+
+    void reconfigure(boolean hasNewScripts, Checker... next) throws Exception {
         decide(
                 () -> {
-                    checkers.reconfigure(List.of(next));
+                    checkers.reconfigure(List.of(next), hasNewScripts);
                     return true;
                 });
     }

@@ -98,6 +98,33 @@ class CustomProgramTest {
     }
 
     @Test
+    void it_starts_again_only_if_a_script_has_changed(@TempDir Path bin) throws Exception {
+        Checker same = checker("one 'two words'");
+        Path monitor = Files.writeString(bin.resolve("monitor"), "old");
+        var changes = new ScriptChanges(bin);
+        bench.program("echo first; sleep 600");
+        bench.show(Bench.RUNNING);
+        long first = started();
+        bench.await("it has read its file", () -> printed("first"));
+        bench.set(RESOURCE, "up", "checker");
+
+        Files.writeString(monitor, "old");
+        changes.read();
+        bench.reconfigure(changes.take(), same);
+        assertThat(bench.resources).containsEntry(RESOURCE, "up");
+
+        Files.writeString(monitor, "new");
+        bench.program("echo second; sleep 600");
+        changes.read();
+        bench.reconfigure(changes.take(), same);
+        bench.show(Bench.RUNNING);
+        bench.await("the new one runs", () -> printed("second"));
+        bench.await("the old one is gone", () -> !anyInGroup(first));
+        assertThat(bench.resources).containsEntry(RESOURCE, "init");
+        assertThat(changes.take()).isFalse();
+    }
+
+    @Test
     void one_that_dies_is_told_and_down_and_leaves_no_children() throws Exception {
         bench.program("sleep 600 & echo $$ > leader; exit 3");
         bench.show(Bench.RUNNING);
