@@ -144,6 +144,44 @@ public final class FilledTemplate {
         return withAttributes(xml, rfs, mode + COMMIT.matcher(rfs.group(1)).replaceFirst(""));
     }
 
+    /**
+     * Gives {@code <rfs>} the earlier text's {@code commit}, {@code async} and {@code writeback},
+     * where those are more durable.
+     */
+    public static String withDurabilityOf(String xml, String earlier) {
+        MatchResult rfs = rfsTag(xml);
+        MatchResult old = rfsTag(earlier);
+        if (rfs == null || old == null) {
+            return xml;
+        }
+        String attributes = rfs.group(1);
+        for (String name : List.of("writeback", "async", "commit")) {
+            String before = attribute(old.group(1), name);
+            String after = attribute(attributes, name);
+            if (durability(after) < durability(before)) {
+                attributes =
+                        after.isEmpty() ? before + attributes : attributes.replace(after, before);
+            }
+        }
+        return withAttributes(xml, rfs, attributes);
+    }
+
+    /** The attribute with the space before it; empty if it is missing. */
+    private static String attribute(String attributes, String name) {
+        Matcher found =
+                Pattern.compile("\\s+" + name + "\\s*=\\s*([\"']).*?\\1").matcher(attributes);
+        return found.find() ? found.group() : "";
+    }
+
+    /** Above 0 if the attribute is more durable than its default, and below if it is less. */
+    private static int durability(String attribute) {
+        return switch (attribute.replaceAll("(?s).*=|[\"'\\s]", "")) {
+            case "none" -> 1;
+            case "sync", "on" -> -1;
+            default -> 0;
+        };
+    }
+
     /** The start tag of {@code <rfs>} outside of comments, with its attributes as group 1. */
     private static @Nullable MatchResult rfsTag(String xml) {
         return COMMENT_OR_RFS

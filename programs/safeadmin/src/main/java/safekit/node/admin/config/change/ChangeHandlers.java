@@ -31,8 +31,11 @@ import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.module.ConfigEdits;
 import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.address.InterfaceConfig;
 import safekit.core.config.module.address.VirtualIp;
+import safekit.core.config.module.replication.Durability;
+import safekit.core.config.module.replication.Rfs;
 import safekit.core.config.module.service.Mode;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.config.archive.Template;
@@ -140,27 +143,25 @@ public final class ChangeHandlers {
                         Objects.requireNonNullElse(call.find(ChangeOperations.KEEP), List.of()),
                         Objects.requireNonNullElse(
                                 call.find(ChangeOperations.REPLACE_FILES), List.of()));
+        TemplateFiles next = (undo ? wanted : wanted.keepingDurability()).latest();
         TemplateUpdate update;
         try (var merge = TextMerge.in(context.home().var())) {
-            update =
-                    TemplateUpdate.of(
-                            module.active(), wanted.origin(), wanted.latest(), choices, merge);
+            update = TemplateUpdate.of(module.active(), wanted.origin(), next, choices, merge);
         }
         if (update.after().files().isEmpty()) {
             return ChangePlan.unchanged(call.module());
         }
+        requireDurability(update, call);
+        boolean isLive = !undo && isLiveRepair(module, next.template(), choices);
         String summary =
-                undo
-                        ? "The last update is undone."
-                        : "The module is updated to the current "
-                                + wanted.latest().template()
-                                + ".";
+                undo ? "The last update is undone." : summary(wanted, active(call), isLive);
         if (call.has(Common.DRY_RUN)) {
             // Only here: the lines may hold secrets, and every role sees the result of a job.
-            return run(update.toChange(summary + "\n" + String.join("\n", update.lines())), call);
+            String details = summary + "\n" + String.join("\n", update.lines());
+            return run(update.toChange(details, isLive), call);
         }
         try {
-            return run(update.toChange(summary), call);
+            return run(update.toChange(summary, isLive), call);
         } finally {
             // The command also fails if the update is active, but the secondary has not started.
             Set<String> paths = update.before().files().keySet();
@@ -177,6 +178,57 @@ public final class ChangeHandlers {
                                 .getBytes(StandardCharsets.UTF_8));
             }
         }
+    }
+
+    /** An undo only warns, because it restores what the administrator had. */
+    private void requireDurability(TemplateUpdate update, Call call)
+            throws IOException, CommandFailed {
+        String file = TemplateFiles.USERCONFIG;
+        String xml = update.after().files().get(file);
+        ModuleConfig next =
+                xml == null ? null : ModuleReader.read(file, xml, call.environment()).value();
+        List<String> weakenings =
+                next == null ? List.of() : Durability.weakenings(active(call).rfs(), next.rfs());
+        if (weakenings.isEmpty()) {
+            return;
+        }
+        String reasons = String.join("; ", weakenings);
+        if (!call.has(ChangeOperations.UNDO)) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "nothing was changed, because the update would weaken durability")
+                    .because(reasons)
+                    .advise("add --keep " + file + ", and copy the update's other lines by hand");
+        }
+        call.warn("Warning: the undo weakens durability: " + reasons);
+    }
+
+    /**
+     * A security fix must not wait for a maintenance window. But the new scripts may not work with
+     * a kept file that they read, which only a restart shows while a rollback is possible.
+     */
+    private boolean isLiveRepair(ModuleHome module, String template, TemplateUpdate.Choices choices)
+            throws IOException {
+        return !origins.unsafeScripts(module, template).isEmpty()
+                && TemplateOrigins.read(module.active(), choices.keep()).files().values().stream()
+                        .allMatch(text -> text.startsWith("#!"));
+    }
+
+    private static String summary(
+            TemplateOrigins.Update wanted, ModuleConfig active, boolean isLive) {
+        String summary = "The module is updated to the current " + wanted.latest().template() + ".";
+        String offered = wanted.latest().text(TemplateFiles.USERCONFIG);
+        Rfs rfs = active.rfs();
+        if (rfs != null
+                && rfs.commit() == Rfs.Commit.WRITE
+                && FilledTemplate.commit(offered) == Rfs.Commit.SYNC) {
+            summary +=
+                    "\nIt keeps commit=\"write\", which is more durable than the template's mode.";
+        }
+        return isLive
+                ? summary
+                        + "\nCheckers use the new scripts at once, and the application from its next stop or start."
+                : summary;
     }
 
     private static TemplateOrigins.Update lastUpdate(Path record, Call call)

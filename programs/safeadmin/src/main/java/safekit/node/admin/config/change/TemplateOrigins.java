@@ -15,6 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.GZIPInputStream;
 import safekit.api.CommandFailed;
 import safekit.core.config.init.TemplateFiles;
+import safekit.core.config.init.UnsafeScripts;
+import safekit.core.config.module.FilledTemplate;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.node.admin.config.archive.ModuleArchive;
@@ -34,6 +36,19 @@ public final class TemplateOrigins {
     public record Update(TemplateFiles origin, TemplateFiles latest) {
         public boolean isDue() {
             return !origin.equals(latest);
+        }
+
+        /**
+         * Leaves out what the template has changed in {@code <rfs>} at the cost of durability. The
+         * module's other directories and kept scripts may rely on the earlier setting.
+         */
+        Update keepingDurability() {
+            String xml = TemplateFiles.USERCONFIG;
+            return new Update(
+                    origin,
+                    latest.with(
+                            xml,
+                            FilledTemplate.withDurabilityOf(latest.text(xml), origin.text(xml))));
         }
     }
 
@@ -131,18 +146,48 @@ public final class TemplateOrigins {
     }
 
     private List<Problem> noticesOf(String name) throws IOException {
+        ModuleHome module = modules.home(name);
+        Update update;
         try {
-            return of(modules.home(name)).filter(Update::isDue).stream()
-                    .map(
-                            each ->
-                                    ProblemCode.TEMPLATE_UPDATE
-                                            .problem()
-                                            .in(name)
-                                            .about(each.latest().template().replaceFirst(".*/", ""))
-                                            .fixedBy("safekit module update -m " + name))
-                    .toList();
+            update = of(module).orElse(null);
         } catch (CommandFailed damaged) {
             throw new IOException(damaged.sentence(), damaged);
         }
+        if (update == null) {
+            return List.of();
+        }
+        String template = update.latest().template();
+        String item = template.replaceFirst(".*/", "");
+        String command = "safekit module update -m " + name;
+        List<String> unsafe = unsafeScripts(module, template);
+        if (unsafe.isEmpty()) {
+            Problem notice = ProblemCode.TEMPLATE_UPDATE.problem().in(name).about(item);
+            return update.isDue() ? List.of(notice.fixedBy(command)) : List.of();
+        }
+        try (var merge = TextMerge.in(modules.home().var())) {
+            TemplateFiles next = update.keepingDurability().latest();
+            TemplateUpdate.Choices choices =
+                    TemplateUpdate.repairing(
+                            module.active(), update.origin(), next, knownFaults(), merge);
+            return List.of(
+                    ProblemCode.UNSAFE_SCRIPT
+                            .problem()
+                            .in(name)
+                            .about(item)
+                            .with("scripts", String.join(", ", unsafe))
+                            .fixedBy(command + choices.options()));
+        }
+    }
+
+    /** The active scripts that have a known security fault of this template. */
+    List<String> unsafeScripts(ModuleHome module, String template) throws IOException {
+        UnsafeScripts known = knownFaults();
+        return known.in(
+                new TemplateFiles(template, read(module.active(), known.scripts()).files()));
+    }
+
+    private UnsafeScripts knownFaults() throws IOException {
+        Path list = modules.home().safe().resolve("private/conf/unsafe-scripts.txt");
+        return UnsafeScripts.parse(Files.exists(list) ? Files.readString(list) : "");
     }
 }

@@ -9,10 +9,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.config.init.TemplateFiles;
+import safekit.core.config.init.UnsafeScripts;
 import safekit.core.config.module.FilledTemplate;
 
 /**
@@ -24,14 +26,21 @@ import safekit.core.config.module.FilledTemplate;
  */
 record TemplateUpdate(TemplateFiles before, TemplateFiles after, List<String> lines) {
     /** The files in which the administrator has chosen the module's version, or the update's. */
-    record Choices(List<String> keep, List<String> replace) {}
+    record Choices(List<String> keep, List<String> replace) {
+        /** As options of the command, each after a space. */
+        String options() {
+            return Stream.concat(
+                            replace.stream().map(path -> " --replace " + path),
+                            keep.stream().map(path -> " --keep " + path))
+                    .collect(Collectors.joining());
+        }
+    }
 
     /** Makes the changes from {@code base} to {@code next} in the files of the module. */
     static TemplateUpdate of(
             Path module, TemplateFiles base, TemplateFiles next, Choices choices, TextMerge merge)
             throws IOException, CommandFailed {
-        var paths = new TreeSet<>(base.files().keySet());
-        paths.addAll(next.files().keySet());
+        Set<String> paths = paths(base, next);
         check(choices, paths);
         paths.removeAll(choices.keep());
         TemplateFiles own = TemplateOrigins.read(module, paths);
@@ -43,24 +52,13 @@ record TemplateUpdate(TemplateFiles before, TemplateFiles after, List<String> li
         var conflicts = new TreeMap<String, List<String>>();
         for (String path : paths) {
             String mine = own.text(path);
-            // Even a value that was the template's default is the administrator's now.
-            UnaryOperator<String> filled =
-                    text ->
-                            path.equals(TemplateFiles.USERCONFIG)
-                                    ? FilledTemplate.withMacrosOf(text, mine)
-                                    : text;
             boolean replaced =
                     choices.replace().contains(path) || path.equals(TemplateFiles.ORIGIN);
-            TextMerge.Merged merged =
-                    merge.merge(
-                            path,
-                            replaced ? mine : filled.apply(base.text(path)),
-                            mine,
-                            filled.apply(next.text(path)));
+            TextMerge.Merged merged = merged(path, replaced ? own : base, own, next, merge);
             if (merged.text().equals(mine)) {
                 continue;
             }
-            if (mine.length() >= TemplateOrigins.MAX_FILE_BYTES || mine.indexOf(0) >= 0) {
+            if (!isText(mine)) {
                 throw new CommandFailed(
                                 Code.UNSUPPORTED,
                                 path
@@ -77,6 +75,57 @@ record TemplateUpdate(TemplateFiles before, TemplateFiles after, List<String> li
             throw conflict(conflicts);
         }
         return update;
+    }
+
+    /** The choices with which an update has no conflict, and leaves no unsafe script. */
+    static Choices repairing(
+            Path module,
+            TemplateFiles base,
+            TemplateFiles next,
+            UnsafeScripts unsafe,
+            TextMerge merge)
+            throws IOException {
+        Set<String> paths = paths(base, next);
+        paths.remove(TemplateFiles.ORIGIN);
+        var own = new TemplateFiles(next.template(), TemplateOrigins.read(module, paths).files());
+        var keep = new ArrayList<String>();
+        var replace = new ArrayList<String>();
+        for (String path : paths) {
+            TextMerge.Merged merged = merged(path, base, own, next, merge);
+            boolean merges =
+                    merged.text().equals(own.text(path))
+                            || (merged.clean() && isText(own.text(path)));
+            if (unsafe.in(merges ? own.with(path, merged.text()) : own).contains(path)) {
+                replace.add(path);
+            } else if (!merges) {
+                keep.add(path);
+            }
+        }
+        return new Choices(keep, replace);
+    }
+
+    private static Set<String> paths(TemplateFiles base, TemplateFiles next) {
+        var paths = new TreeSet<>(base.files().keySet());
+        paths.addAll(next.files().keySet());
+        return paths;
+    }
+
+    private static TextMerge.Merged merged(
+            String path, TemplateFiles base, TemplateFiles own, TemplateFiles next, TextMerge merge)
+            throws IOException {
+        String mine = own.text(path);
+        // Even a value that was the template's default is the administrator's now.
+        UnaryOperator<String> filled =
+                text ->
+                        path.equals(TemplateFiles.USERCONFIG)
+                                ? FilledTemplate.withMacrosOf(text, mine)
+                                : text;
+        return merge.merge(
+                path, filled.apply(base.text(path)), mine, filled.apply(next.text(path)));
+    }
+
+    private static boolean isText(String content) {
+        return content.length() < TemplateOrigins.MAX_FILE_BYTES && content.indexOf(0) < 0;
     }
 
     private static void check(Choices choices, Set<String> paths) throws CommandFailed {
@@ -127,10 +176,17 @@ record TemplateUpdate(TemplateFiles before, TemplateFiles after, List<String> li
                         "\nFor each file, add --keep FILE to leave it as it is, or --replace FILE to take the update's version of a script");
     }
 
-    Change toChange(String summary) {
+    /**
+     * @param isLive whether new scripts alone are no reason to restart the application
+     */
+    Change toChange(String summary, boolean isLive) {
         var others = new TreeMap<>(after.files());
         String xml = others.remove(TemplateFiles.USERCONFIG);
         return new Change(
-                summary, text -> xml == null ? text : xml, _ -> true, !lines.isEmpty(), others);
+                summary,
+                text -> xml == null ? text : xml,
+                _ -> true,
+                !isLive && !lines.isEmpty(),
+                others);
     }
 }

@@ -4,18 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import safekit.api.CommandFailed;
 import safekit.core.config.init.TemplateFiles;
-import safekit.linux.file.FileTree;
+import safekit.core.config.module.ConfigEdits;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleReader;
+import safekit.core.config.module.replication.Durability;
+import safekit.core.config.module.replication.Rfs;
 
 class TemplateUpdateTest {
     private static final String SCRIPT = "bin/start_prim";
@@ -50,11 +54,7 @@ class TemplateUpdateTest {
             List<String> keep,
             List<String> replace)
             throws IOException, CommandFailed {
-        for (var file : own.files().entrySet()) {
-            Path path = module.resolve(file.getKey());
-            Files.createDirectories(FileTree.parent(path));
-            Files.writeString(path, file.getValue(), StandardCharsets.ISO_8859_1);
-        }
+        ReleasedTemplates.install(own, module);
         try (var merge = TextMerge.in(module)) {
             return TemplateUpdate.of(
                     module, base, next, new TemplateUpdate.Choices(keep, replace), merge);
@@ -101,20 +101,66 @@ class TemplateUpdateTest {
 
     @Test
     void each_released_template_is_recognized() throws IOException {
-        Path file =
-                Path.of(
-                        System.getProperty("repository.root"),
-                        "packaging/tree/private/conf/released-templates.gz");
-        try (var in = new GZIPInputStream(Files.newInputStream(file))) {
-            List<TemplateFiles> all =
-                    TemplateFiles.parse(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
-            assertThat(all).hasSize(55);
-            assertThat(
-                            all.stream()
-                                    .filter(each -> !each.closest(all).equals(Optional.of(each)))
-                                    .map(TemplateFiles::template))
-                    .isEmpty();
-            assertThat(OLD.closest(all)).isEmpty();
+        List<TemplateFiles> all = ReleasedTemplates.withoutOrigin();
+        assertThat(all).hasSize(55);
+        assertThat(
+                        all.stream()
+                                .filter(each -> !each.closest(all).equals(Optional.of(each)))
+                                .map(TemplateFiles::template))
+                .isEmpty();
+        assertThat(OLD.closest(all)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"postgresql", "mariadb"})
+    void an_old_database_module_keeps_its_commit_mode(String name) throws Exception {
+        TemplateFiles old = ReleasedTemplates.named(name).getLast();
+        String xml = ConfigEdits.withReplicated(old.text(XML), "/uploads");
+        TemplateFiles next =
+                new TemplateOrigins.Update(old, ReleasedTemplates.current(name))
+                        .keepingDurability()
+                        .latest();
+        for (List<String> keep : List.of(List.<String>of(), List.of(SCRIPT))) {
+            Rfs rfs = rfs(update(old.with(XML, xml), old, next, keep, List.of()).after().text(XML));
+            assertThat(rfs.directories()).hasSize(2);
+            assertThat(rfs.weakestCommit()).isEqualTo(Rfs.Commit.WRITE);
+            assertThat(rfs.verifyDays()).isEqualTo(30);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "apache",
+                "aws",
+                "container",
+                "hetzner",
+                "kvm",
+                "mariadb",
+                "mirror",
+                "mosquitto",
+                "nfs",
+                "ocf",
+                "postgresql",
+                "redis",
+                "samba"
+            })
+    void no_released_template_is_more_durable_than_its_update(String name) throws IOException {
+        TemplateFiles current = ReleasedTemplates.current(name);
+        assertThat(ReleasedTemplates.named(name))
+                .isNotEmpty()
+                .allSatisfy(
+                        old -> {
+                            var update = new TemplateOrigins.Update(old, current);
+                            String next = update.keepingDurability().latest().text(XML);
+                            assertThat(Durability.weakenings(rfs(old.text(XML)), rfs(next)))
+                                    .isEmpty();
+                        });
+    }
+
+    private static Rfs rfs(String xml) {
+        // A template need not be valid before it has its answers.
+        ModuleConfig config = ModuleReader.read(XML, xml, Map.of()).value();
+        return Objects.requireNonNull(Objects.requireNonNull(config).rfs());
     }
 }

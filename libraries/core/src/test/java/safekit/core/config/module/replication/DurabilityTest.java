@@ -1,0 +1,64 @@
+package safekit.core.config.module.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import safekit.core.config.module.FilledTemplate;
+import safekit.core.config.module.ModuleReader;
+
+class DurabilityTest {
+    private static String xml(String rfs, String directory) {
+        return """
+        <safe><service mode="mirror"><heart><heartbeat name="default"/></heart>
+        <rfs %s><replicated dir="/data" %s/></rfs></service></safe>
+        """
+                .formatted(rfs, directory);
+    }
+
+    private static List<String> weakenings(String before, String after) {
+        return Durability.weakenings(
+                ModuleReader.read("before", before, Map.of()).usable().rfs(),
+                ModuleReader.read("after", after, Map.of()).usable().rfs());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    ``, commit='sync'
+                    commit='write', commit='sync'
+                    async='none', ``
+                    async='none', async='second'
+                    ``, writeback='on'
+                    """)
+    void an_update_takes_only_the_stronger_setting(String strong, String weak) {
+        String strongXml = xml(strong, "");
+        String weakXml = xml(weak, "");
+        assertThat(weakenings(strongXml, weakXml)).hasSize(1);
+        assertThat(weakenings(weakXml, strongXml)).isEmpty();
+        assertThat(weakenings(strongXml, FilledTemplate.withDurabilityOf(weakXml, strongXml)))
+                .isEmpty();
+        assertThat(FilledTemplate.withDurabilityOf(strongXml, weakXml)).isEqualTo(strongXml);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    ``, ``, ``, commit='sync', 1
+                    commit='sync', commit='write', commit='sync', ``, 1
+                    ``, ``, commit='sync', commit='write', 0
+                    ``, ``, ``, image='1G', 1
+                    ``, image='1G' dirsync='on', ``, image='1G', 1
+                    ``, ``, syncdelta='10', ``, 1
+                    """)
+    void each_directory_is_compared_by_its_effective_settings(
+            String rfs, String directory, String nextRfs, String nextDirectory, int count) {
+        assertThat(weakenings(xml(rfs, directory), xml(nextRfs, nextDirectory))).hasSize(count);
+    }
+}
