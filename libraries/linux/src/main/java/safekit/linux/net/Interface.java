@@ -1,5 +1,6 @@
 package safekit.linux.net;
 
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
 
@@ -24,6 +25,43 @@ public record Interface(
 
     public boolean has(InetAddress address) {
         return addresses.stream().anyMatch(own -> own.address().equals(address));
+    }
+
+    /**
+     * Whether the kernel prefers this VIP to an own address as the source of connections, because
+     * the VIP was there first. It takes the first IPv4 address of the subnet, and for a gateway
+     * outside all subnets the first of the interface. IPv6 has no such order.
+     */
+    boolean displacesOwn(InterfaceAddress virtual) {
+        boolean linkLocal = virtual.address().isLinkLocalAddress();
+        List<InterfaceAddress> sources =
+                addresses.stream()
+                        .filter(each -> each.address() instanceof Inet4Address)
+                        .filter(each -> each.address().isLinkLocalAddress() == linkLocal)
+                        .toList();
+        int position = sources.indexOf(virtual);
+        if (position < 0 || !isPrimary(virtual)) {
+            return false;
+        }
+        if (!virtual.ours()) { // Other VIPs are unmarked too, so they look like own addresses.
+            return position == 0 && sources.size() > 1;
+        }
+        // The secondary addresses of other subnets always come last.
+        return sources.subList(position + 1, sources.size()).stream()
+                .filter(each -> !each.ours())
+                .anyMatch(own -> isPrimary(own) || sharingSubnet(own).contains(virtual));
+    }
+
+    private boolean isPrimary(InterfaceAddress address) {
+        return sharingSubnet(address).getFirst().equals(address);
+    }
+
+    /** The addresses with the same network and prefix length, the primary one first. */
+    List<InterfaceAddress> sharingSubnet(InterfaceAddress address) {
+        return addresses.stream()
+                .filter(each -> each.prefixLength() == address.prefixLength())
+                .filter(each -> each.sameNetwork(address.address()))
+                .toList();
     }
 
     /** The prefix length of this interface's network for the address, or else a host prefix. */

@@ -37,8 +37,13 @@ final class Netlink implements AutoCloseable {
     private static final int HEADER = 16;
     private static final int BUFFER = 1 << 16;
     private static final int DUMP_ATTEMPTS = 10;
+    private static final int SOCKET_ADDRESS = 12;
+    private static final short POLL_IN = 1;
+    private static final int DO_NOT_WAIT = 0x40;
 
     private static final ColdCall SOCKET = ColdCall.of("socket", 3);
+    private static final ColdCall BIND = ColdCall.of("bind", 3);
+    private static final ColdCall POLL = ColdCall.of("poll", 3);
     private static final ColdCall SEND = ColdCall.of("send", 4);
     private static final ColdCall RECEIVE = ColdCall.of("recv", 4);
     private static final ColdCall CLOSE = ColdCall.of("close", 1);
@@ -115,6 +120,33 @@ final class Netlink implements AutoCloseable {
             }
         }
         throw new IOException(what + ": changed during each of " + DUMP_ATTEMPTS + " readings");
+    }
+
+    /** Asks for the notifications of these multicast groups. Make no requests afterwards. */
+    void subscribe(int groups) throws CallFailed {
+        MemorySegment address = arena.allocate(SOCKET_ADDRESS, 8);
+        address.set(ValueLayout.JAVA_SHORT, 0, (short) FAMILY);
+        address.set(ValueLayout.JAVA_INT, 8, groups);
+        BIND.run(descriptor, address.address(), SOCKET_ADDRESS);
+    }
+
+    /** Waits for notifications and discards them. Returns whether there were any. */
+    boolean awaitNotifications(int timeoutMillis) throws CallFailed {
+        buffer.set(ValueLayout.JAVA_INT, 0, descriptor);
+        buffer.set(ValueLayout.JAVA_SHORT, 4, POLL_IN);
+        boolean notified = false;
+        try {
+            notified = POLL.run(buffer.address(), 1, timeoutMillis) > 0;
+            while (notified) {
+                RECEIVE.run(descriptor, buffer.address(), BUFFER, DO_NOT_WAIT);
+            }
+        } catch (CallFailed failed) {
+            // The queue is empty, or it had overflowed.
+            if (!List.of(Errno.EAGAIN, Errno.EINTR, Errno.ENOBUFS).contains(failed.errno())) {
+                throw failed;
+            }
+        }
+        return notified;
     }
 
     private void send(int type, int flags, ByteBuffer body) throws CallFailed {

@@ -8,8 +8,10 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import safekit.linux.sys.Errno;
+import safekit.linux.sys.ProcFile;
 
 /**
  * A virtual address on an interface. Setting or removing it twice does no harm.
@@ -70,6 +72,75 @@ public record VirtualAddress(
         }
     }
 
+    /**
+     * Makes the host's own IPv4 address the source of its connections again, wherever it was added
+     * after one of these addresses. A missing address stays missing, and the others keep their
+     * connections and routes.
+     *
+     * <p>A /32 prefix would keep the own address primary, but the host's connections to the virtual
+     * address would then come from that address, which access lists do not expect.
+     *
+     * @param lifetime see {@link #setFor(Duration)}
+     * @return the addresses that were moved
+     */
+    public static List<InetAddress> moveBehindOwn(List<InetAddress> addresses, Duration lifetime)
+            throws IOException {
+        var moved = new ArrayList<InetAddress>();
+        for (Interface link : Interfaces.read().all()) {
+            List<InterfaceAddress> present =
+                    link.addresses().stream()
+                            .filter(each -> family(each.address()) == FAMILY_4)
+                            .filter(each -> addresses.contains(each.address()))
+                            .toList();
+            // All of them, because moving one can bring the next one to the front.
+            if (present.stream().anyMatch(link::displacesOwn)) {
+                for (InterfaceAddress each : present) {
+                    new VirtualAddress(link.name(), each.address(), each.prefixLength(), false)
+                            .moveToEnd(lifetime);
+                    moved.add(each.address());
+                }
+            }
+        }
+        return moved;
+    }
+
+    /**
+     * The kernel can only reorder addresses by removing and adding them. The same address with
+     * another prefix length bridges the gap, so that no packet is refused.
+     */
+    private void moveToEnd(Duration lifetime) throws IOException {
+        Interface link = Interfaces.read().required(interfaceName);
+        if (!keepOthers(link)) {
+            throw new IOException(
+                    ("%s cannot become a secondary address, because promote_secondaries is off and"
+                                    + " read-only. Set net.ipv4.conf.all.promote_secondaries=1")
+                            .formatted(this));
+        }
+        var bridge =
+                new VirtualAddress(interfaceName, address, prefixLength == 32 ? 31 : 32, false);
+        try (var netlink = Netlink.route()) {
+            bridge.add(
+                    netlink, link, bridge.attributes(link, lifetime).put(FLAGS, NO_PREFIX_ROUTE));
+            delete(netlink, link);
+            add(netlink, link, attributes(link, lifetime));
+            bridge.delete(netlink, link);
+        }
+    }
+
+    private boolean add(Netlink netlink, Interface link, NetlinkAttributes attributes)
+            throws IOException {
+        int flags = Netlink.CREATE | Netlink.EXCLUSIVE;
+        ByteBuffer body = body(link, attributes);
+        return netlink.change("set " + this, NEW_ADDRESS, flags, body, Errno.EEXIST);
+    }
+
+    private boolean delete(Netlink netlink, Interface link) throws IOException {
+        // Without REMOTE, the kernel would ignore the prefix length of an IPv4 address.
+        byte[] bytes = address.getAddress();
+        ByteBuffer body = body(link, new NetlinkAttributes().put(LOCAL, bytes).put(REMOTE, bytes));
+        return netlink.change("remove " + this, DELETE_ADDRESS, 0, body, Errno.EADDRNOTAVAIL);
+    }
+
     static int family(InetAddress address) {
         return address instanceof Inet6Address ? FAMILY_6 : FAMILY_4;
     }
@@ -93,9 +164,7 @@ public record VirtualAddress(
         Interface link = Interfaces.read().required(interfaceName);
         boolean added;
         try (var netlink = Netlink.route()) {
-            int flags = Netlink.CREATE | Netlink.EXCLUSIVE;
-            ByteBuffer body = body(link, attributes(lifetime));
-            added = netlink.change("set " + this, NEW_ADDRESS, flags, body, Errno.EEXIST);
+            added = add(netlink, link, attributes(link, lifetime));
         }
         if (source) {
             SourceRoutes.prefer(link, address);
@@ -124,7 +193,7 @@ public record VirtualAddress(
     private void replace(Interface link, Duration lifetime) throws IOException {
         keepOthers(link); // An expiry is a removal too.
         try (var netlink = Netlink.route()) {
-            ByteBuffer body = body(link, attributes(lifetime));
+            ByteBuffer body = body(link, attributes(link, lifetime));
             netlink.change("renew " + this, NEW_ADDRESS, Netlink.REPLACE, body, Netlink.NO_ERRNO);
         }
     }
@@ -153,23 +222,34 @@ public record VirtualAddress(
      * Keeps the other IPv4 addresses of the network: the kernel removes them with the first one,
      * unless it may promote one of them. The host's own address is among them when it was set after
      * this one.
+     *
+     * @return false if they would be lost. A virtual address that is given up must go even then
      */
-    private void keepOthers(Interface link) {
+    private boolean keepOthers(Interface link) {
         List<InterfaceAddress> network =
-                link.addresses().stream()
-                        .filter(own -> own.prefixLength() == prefixLength)
-                        .filter(own -> own.sameNetwork(address))
-                        .toList();
+                link.sharingSubnet(new InterfaceAddress(address, prefixLength, "", MARK));
         boolean takes = network.size() > 1 && network.getFirst().address().equals(address);
         if (!takes || family(address) != FAMILY_4) {
-            return;
+            return true;
         }
         try {
-            Files.writeString(SETTINGS.resolve(interfaceName).resolve("promote_secondaries"), "1");
+            Files.writeString(promotion(interfaceName), "1");
+            return true;
         } catch (IOException readOnly) {
-            // The virtual address must go in any case.
-            return;
+            return promotes("all") || promotes(interfaceName);
         }
+    }
+
+    private static boolean promotes(String name) {
+        try {
+            return !ProcFile.line(promotion(name)).equals("0");
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    private static Path promotion(String name) {
+        return SETTINGS.resolve(name).resolve("promote_secondaries");
     }
 
     private ByteBuffer body(Interface link, NetlinkAttributes attributes) {
@@ -180,7 +260,7 @@ public record VirtualAddress(
         return body;
     }
 
-    private NetlinkAttributes attributes(Duration lifetime) {
+    private NetlinkAttributes attributes(Interface link, Duration lifetime) {
         byte[] bytes = address.getAddress();
         var attributes = new NetlinkAttributes().put(LOCAL, bytes).put(REMOTE, bytes);
         attributes.put(PROTOCOL, new byte[] {(byte) MARK});
@@ -191,6 +271,10 @@ public record VirtualAddress(
             String label = interfaceName + LABEL_SUFFIX;
             if (label.length() <= LONGEST_LABEL) {
                 attributes.put(LABEL, label);
+            }
+            if (link.prefixLengthFor(address) < prefixLength) {
+                // A more specific route would make it the source for a part of the own subnet.
+                attributes.put(FLAGS, NO_PREFIX_ROUTE);
             }
             if (prefixLength < 31) {
                 attributes.put(BROADCAST, broadcast(bytes));

@@ -9,7 +9,8 @@
  * <ul>
  *   <li>{@link safekit.linux.net.Interfaces}: a snapshot of interfaces and their addresses.
  *   <li>{@link safekit.linux.net.VirtualAddress}: sets and removes one; {@code SourceRoutes} makes
- *       it the source of outgoing connections.
+ *       it the source of outgoing connections. {@link safekit.linux.net.AddressChanges} reports
+ *       when it may have displaced the host's own address.
  *   <li>{@link safekit.linux.net.AddressProbe}, {@link safekit.linux.net.Announce}: ARP and
  *       neighbour discovery; frames by {@code ArpFrame} and {@code NeighborFrame}, sent through
  *       {@code PacketSocket}. {@link safekit.linux.net.AddressWatch} probes ahead of a takeover.

@@ -36,6 +36,7 @@ public final class Errno {
     public static final int EOPNOTSUPP = 95;
     public static final int EADDRNOTAVAIL = 99;
     public static final int ECONNABORTED = 103;
+    public static final int ENOBUFS = 105;
     public static final int ESTALE = 116;
     public static final int EDQUOT = 122;
 

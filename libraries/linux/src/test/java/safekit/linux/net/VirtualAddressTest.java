@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static safekit.linux.net.TestNetwork.address;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -190,6 +193,81 @@ class VirtualAddressTest {
         }
         assertThat(network.ip("a", "route get 10.99.0.2")).contains("src 10.99.0.1");
         assertThat(network.ip("a", "route get fd99::2")).contains("src fd99::1");
+    }
+
+    /** The last case has the gateway of a hosting provider, which is outside the subnet. */
+    @ParameterizedTest
+    @CsvSource({"0, 24, 24", "1, 24, 24", "1, 24, 25", "1, 32, 32"})
+    void an_own_address_that_was_added_later_becomes_the_source_again(
+            int promote, int ownPrefix, int prefix) throws Exception {
+        network.ip("a", "addr del 10.99.0.1/24 dev eth0");
+        List<InetAddress> all = List.of(address("10.99.0.101"), address("10.99.0.100"));
+        for (InetAddress each : all) {
+            network.in("a", new VirtualAddress("eth0", each, prefix, false)::set);
+        }
+        assertThat(moveBehindOwn(all)).as("without an own address").isEmpty();
+        String setting = "net.ipv4.conf.%s.promote_secondaries=" + promote;
+        TestNetwork.command(
+                "ip",
+                "netns",
+                "exec",
+                network.namespace("a"),
+                "sysctl",
+                setting.formatted("all"),
+                setting.formatted("eth0"));
+        network.ip("a", "addr add 10.99.0.1/" + ownPrefix + " dev eth0");
+        network.ip("a", "route add default via 10.99.0.2 dev eth0 onlink");
+        network.ip("b", "addr add 192.0.2.1/32 dev eth0");
+        assertThat(sourceSeenBy("b", "192.0.2.1")).isEqualTo("10.99.0.101");
+
+        try (ServerSocket server = network.in("a", () -> new ServerSocket(0));
+                Socket client =
+                        network.in("b", () -> new Socket("10.99.0.101", server.getLocalPort()));
+                Socket accepted = server.accept()) {
+            assertThat(moveBehindOwn(all)).isEqualTo(all);
+            client.getOutputStream().write(7);
+            assertThat(accepted.getInputStream().read()).isEqualTo(7);
+        }
+
+        assertThat(sourceSeenBy("b", "192.0.2.1")).isEqualTo("10.99.0.1");
+        assertThat(sourceSeenBy("b", "10.99.0.2")).isEqualTo("10.99.0.1");
+        assertThat(network.in("a", () -> leftovers(Interfaces.read())))
+                .extracting(VirtualAddress::toString)
+                .containsExactlyInAnyOrder(
+                        "10.99.0.100/" + prefix + " on eth0", "10.99.0.101/" + prefix + " on eth0");
+        assertThat(network.ip("a", "-o addr show to 10.99.0.100"))
+                .containsPattern("valid_lft 3[56]..sec");
+        assertThat(moveBehindOwn(all)).isEmpty();
+    }
+
+    @Test
+    void moving_keeps_the_source_of_local_connections_and_of_one_side() throws Exception {
+        var alias = new VirtualAddress("eth0", address("10.99.0.100"), 24, false);
+        var oneSide = new VirtualAddress("eth0", address("10.99.0.101"), 24, true);
+        List<InetAddress> all = List.of(oneSide.address(), alias.address(), address("10.99.0.102"));
+        network.ip("a", "addr del 10.99.0.1/24 dev eth0");
+        network.in("a", oneSide::set);
+        network.in("a", alias::set);
+        network.ip("a", "addr add 10.99.0.1/24 dev eth0");
+        assertThat(moveBehindOwn(all)).containsExactly(oneSide.address(), alias.address());
+        assertThat(sourceSeenBy("a", "10.99.0.100")).isEqualTo("10.99.0.1");
+        assertThat(sourceSeenBy("b", "10.99.0.2")).isEqualTo("10.99.0.101");
+        network.in("a", oneSide::remove);
+        assertThat(sourceSeenBy("b", "10.99.0.2")).isEqualTo("10.99.0.1");
+        assertThat(network.ip("a", "addr")).doesNotContain("10.99.0.101", "10.99.0.102");
+    }
+
+    private List<InetAddress> moveBehindOwn(List<InetAddress> addresses) throws Exception {
+        return network.in("a", () -> VirtualAddress.moveBehindOwn(addresses, Duration.ofHours(1)));
+    }
+
+    /** Connects from a to an address of the host, and returns where the host sees it come from. */
+    private String sourceSeenBy(String host, String target) throws Exception {
+        try (ServerSocket server = network.in(host, () -> new ServerSocket(0));
+                Socket _ = network.in("a", () -> new Socket(target, server.getLocalPort()));
+                Socket accepted = server.accept()) {
+            return accepted.getInetAddress().getHostAddress();
+        }
     }
 
     private static List<VirtualAddress> leftovers(Interfaces interfaces) {

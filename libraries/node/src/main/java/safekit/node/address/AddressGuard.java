@@ -12,6 +12,7 @@ import safekit.core.diagnostics.message.Message;
 import safekit.linux.clock.BootClock;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
+import safekit.linux.net.AddressChanges;
 import safekit.linux.net.Interfaces;
 import safekit.linux.net.VirtualAddress;
 
@@ -20,8 +21,8 @@ import safekit.linux.net.VirtualAddress;
  * restarts. Connections go on, and the application notices nothing. An address that is removed
  * repeatedly is left to its checker.
  *
- * <p>It also renews the lifetime of the addresses. It does both only while their {@link Lease}
- * holds.
+ * <p>It also renews the lifetime of the addresses and runs their {@link SourceGuard}. It does all
+ * this only while their {@link Lease} holds.
  */
 final class AddressGuard {
     private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -35,7 +36,9 @@ final class AddressGuard {
     private final List<VirtualAddress> addresses;
     private final Supplier<Lease> leases;
     private final Consumer<LogLine> log;
+    private final SourceGuard source;
     private final Thread thread;
+    private final Thread changes;
 
     /** The times when addresses were put back within the last minute. */
     private final ArrayDeque<Long> restored = new ArrayDeque<>();
@@ -59,7 +62,9 @@ final class AddressGuard {
         this.lifetime = lifetime;
         this.leases = leases;
         this.log = log;
+        source = new SourceGuard(addresses.stream().map(VirtualAddress::address).toList(), log);
         thread = Threads.start("address guard", this::run);
+        changes = AddressChanges.watch(this::checkSource);
     }
 
     /** Whether an address is missing and cannot be put back. */
@@ -76,6 +81,14 @@ final class AddressGuard {
     synchronized void close() {
         closed = true;
         thread.interrupt();
+        changes.interrupt();
+    }
+
+    private synchronized void checkSource() {
+        Lease lease = leases.get();
+        if (!closed && lease.holds(BootClock.nanos())) {
+            source.check(lease.lifetime());
+        }
     }
 
     private void run() throws InterruptedException {
@@ -110,6 +123,7 @@ final class AddressGuard {
         } catch (IOException refused) { // The interface is away: the next check tries again.
             failing = true;
         }
+        checkSource();
         return true;
     }
 

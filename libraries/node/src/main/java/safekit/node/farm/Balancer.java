@@ -15,7 +15,9 @@ import safekit.core.ha.balance.Neighbour;
 import safekit.core.ha.balance.PinnedConnection;
 import safekit.core.ha.farm.View;
 import safekit.linux.concurrent.Deadline;
+import safekit.linux.net.AddressChanges;
 import safekit.linux.net.Interfaces;
+import safekit.node.address.SourceGuard;
 import safekit.node.socket.HostNames;
 
 /**
@@ -42,6 +44,7 @@ final class Balancer {
     private final BalancerThread thread = new BalancerThread(this::onFailure);
     private final List<SharedNetwork> networks;
     private final SharedAddresses addresses;
+    private final SourceGuard source;
     private final KernelRules rules;
     private final Groups groups;
     private final ArpAnnouncer announcer;
@@ -58,6 +61,7 @@ final class Balancer {
     private long checks;
     private Deadline nextCount = Deadline.after(Duration.ZERO);
     private @Nullable FarmLink link;
+    private volatile @Nullable Thread addressChanges;
 
     /** While INHERITING, the balancer whose rules are in effect, and its mode. */
     private @Nullable Balancer predecessor;
@@ -70,6 +74,7 @@ final class Balancer {
         networks = SharedNetwork.of(setup);
         boolean reset = setup.vip() != null && setup.vip().tcpReset();
         addresses = new SharedAddresses(networks, reset);
+        source = new SourceGuard(addresses.all(), listener::log);
         rules = new KernelRules(networks);
         groups = new Groups(setup);
         announcer = new ArpAnnouncer(setup, networks, groups, thread.executor());
@@ -81,6 +86,7 @@ final class Balancer {
         link = farmLink;
         thread.run(() -> publishInterfaces(Interfaces.read()));
         thread.every(CHECK_MILLIS, this::check);
+        addressChanges = AddressChanges.watch(() -> thread.run(this::checkSource));
     }
 
     // ---- called by FarmTraffic
@@ -212,6 +218,10 @@ final class Balancer {
     }
 
     void close() {
+        Thread watcher = addressChanges;
+        if (watcher != null) {
+            watcher.interrupt();
+        }
         thread.close();
     }
 
@@ -337,7 +347,14 @@ final class Balancer {
     private void check() throws IOException {
         checks++;
         if (checks % CHECKS_PER_REPAIR == 0 || rules.generationChanged()) {
+            checkSource();
             repair();
+        }
+    }
+
+    private void checkSource() {
+        if (mode == Mode.SERVING) {
+            source.check(Duration.ZERO);
         }
     }
 

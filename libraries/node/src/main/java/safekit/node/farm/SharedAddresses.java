@@ -54,6 +54,10 @@ final class SharedAddresses {
         return added;
     }
 
+    List<InetAddress> all() {
+        return addressesOf(networks).stream().map(Vip::address).toList();
+    }
+
     /** The addresses that are missing from existing interfaces. */
     List<InetAddress> missing(Interfaces interfaces) {
         var missing = new ArrayList<InetAddress>();
