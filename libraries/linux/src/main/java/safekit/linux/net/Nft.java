@@ -41,6 +41,15 @@ public final class Nft {
         return run("", ("list " + what).split(" ", -1));
     }
 
+    /** Returns what {@code nft --version} prints; empty if it cannot be run. */
+    public static String version() {
+        try {
+            return run("", "--version").strip();
+        } catch (IOException unusable) {
+            return "";
+        }
+    }
+
     private static String run(String input, String... words) throws IOException {
         var command = new ArrayList<String>();
         command.add(

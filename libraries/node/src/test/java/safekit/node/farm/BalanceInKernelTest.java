@@ -82,15 +82,20 @@ class BalanceInKernelTest {
                 .isEmpty();
     }
 
-    /** Runs nft in an empty network namespace with the interface that the rules name. */
+    /**
+     * Runs nft in an empty network namespace with the interface that the rules name. As on a
+     * minimal system, there is no /etc/protocols and no /etc/services.
+     */
     private static String loadInNewNamespace(String rules) throws Exception {
         Process nft =
                 new ProcessBuilder(
                                 "unshare",
                                 "--net",
+                                "--mount",
                                 "sh",
                                 "-c",
-                                "ip link add eth0 type veth peer name other && exec nft -f -")
+                                "ip link add eth0 type veth peer name other"
+                                        + " && mount -t tmpfs tmpfs /etc && exec nft -f -")
                         .redirectErrorStream(true)
                         .start();
         try (var to = nft.getOutputStream()) {

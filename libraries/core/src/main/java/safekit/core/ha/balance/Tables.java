@@ -30,6 +30,11 @@ public final class Tables {
 
     private static final String EXPIRING = "flags dynamic, timeout; timeout 60s;";
 
+    private static final int ICMP = 1;
+    private static final int TCP = 6;
+    private static final int UDP = 17;
+    private static final int ICMPV6 = 58;
+
     private final Plan plan;
     private final StringBuilder text = new StringBuilder();
 
@@ -189,7 +194,7 @@ public final class Tables {
      */
     private void icmp(boolean ipv6) {
         if (!plan.directed()) {
-            line("  meta l4proto %s goto own".formatted(ipv6 ? "ipv6-icmp" : "icmp"));
+            line("  %s goto own".formatted(isIcmp(ipv6)));
         } else if (ipv6) {
             line("  icmpv6 type { echo-request, nd-neighbor-advert } accept");
             line(
@@ -213,10 +218,10 @@ public final class Tables {
         String first =
                 ipv6 ? "exthdr frag exists frag frag-off 0" : "ip frag-off & 0x3fff == 0x2000";
         String later = ipv6 ? "frag frag-off != 0" : "ip frag-off & 0x1fff != 0";
-        line("  %s meta l4proto %s accept".formatted(later, ipv6 ? "ipv6-icmp" : "icmp"));
+        line("  %s %s accept".formatted(later, isIcmp(ipv6)));
         for (Plan.Rule rule : plan.ipRules(ipv6)) {
             String to = "%s daddr %s".formatted(ip, rule.address());
-            String protocol = "meta l4proto " + rule.protocol().word();
+            String protocol = hasProtocol(rule);
             line("  %s %s %s %s".formatted(to, later, protocol, hashByAddress(rule)));
             line("  %s %s %s %s".formatted(to, first, port(rule), hashByAddress(rule)));
         }
@@ -224,10 +229,22 @@ public final class Tables {
     }
 
     private static String port(Plan.Rule rule) {
-        String protocol = rule.protocol().word();
         return rule.port() == 0
-                ? "meta l4proto " + protocol
-                : "%s dport %d".formatted(protocol, rule.port());
+                ? hasProtocol(rule)
+                : "%s dport %d".formatted(rule.protocol().word(), rule.port());
+    }
+
+    private static String isIcmp(boolean ipv6) {
+        return hasProtocol(ipv6 ? ICMPV6 : ICMP);
+    }
+
+    private static String hasProtocol(Plan.Rule rule) {
+        return hasProtocol(rule.protocol() == Group.Protocol.TCP ? TCP : UDP);
+    }
+
+    /** By number, because nft looks names up in /etc/protocols, which minimal systems lack. */
+    private static String hasProtocol(int number) {
+        return "meta l4proto " + number;
     }
 
     private String hashByFilter(Plan.Rule rule) {

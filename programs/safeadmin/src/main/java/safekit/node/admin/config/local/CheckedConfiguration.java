@@ -32,8 +32,10 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.ReplicatedDirectory.ExcludedPattern;
 import safekit.core.config.xml.Source;
 import safekit.core.config.xml.XmlBytes;
+import safekit.core.ha.balance.NftAdvice;
 import safekit.core.ha.script.Family;
 import safekit.linux.file.FileTree;
+import safekit.linux.net.Nft;
 import safekit.linux.regex.BadExpression;
 import safekit.linux.regex.PosixExpression;
 import safekit.node.admin.platform.module.ModuleContexts;
@@ -153,11 +155,12 @@ public record CheckedConfiguration(@Nullable ModuleConfig config, List<Finding> 
                 FarmTraffic.check(
                         FarmSetup.of(local, farm, vip, addresses, cluster.config(), null));
             } catch (IOException refused) {
+                String error = String.valueOf(refused.getMessage());
                 findings.error(
                         vip.source().at(),
-                        String.valueOf(refused.getMessage()),
-                        "the rules for nftables were tried, without effect",
-                        "install nftables 1.0 or later, or fix the reported error");
+                        error,
+                        "the farm's rules were only tested, and nothing was changed",
+                        NftAdvice.of(error, Nft.version()));
             }
         }
         return findings.inReadingOrder();
