@@ -28,6 +28,8 @@ public final class HealthWatch {
     private @Nullable List<String> lastInputs;
     private Duration lastCheck = Duration.ZERO;
     private List<CheckResult> errors = List.of();
+    private List<Problem> exhaustedVolumes = List.of();
+    private boolean applicationFails;
     private String failure = "";
     private String failedRequest = "";
     private @Nullable String ownNode;
@@ -56,6 +58,7 @@ public final class HealthWatch {
     /** Returns whether a check is due. If so, the caller runs it and reports the outcome. */
     public boolean observe(Observation observation, Duration now) {
         var inputs = new ArrayList<>(observation.versions());
+        inputs.add(applicationFails ? "failing" : "");
         inService = false;
         for (DisplayState state : observation.states()) {
             boolean ready = state.isReady();
@@ -94,6 +97,13 @@ public final class HealthWatch {
         ownNode = name;
     }
 
+    /**
+     * Sets whether the application fails on this node, for which a full volume may be the cause.
+     */
+    public void setApplicationFails(boolean fails) {
+        applicationFails = fails;
+    }
+
     /** Sets what the module replicates, as any text; empty if nothing. */
     public void setDirectories(String replicated) {
         verified &= directories.equals(replicated);
@@ -105,6 +115,12 @@ public final class HealthWatch {
         failure = "";
         failedRequest = health.failedRequest().orElse("");
         errors = health.openErrors(errors);
+        exhaustedVolumes =
+                health.nodes().stream()
+                        .filter(each -> each.node().equals(ownNode))
+                        .flatMap(each -> StorageChecks.exhausted(each).stream())
+                        .map(each -> each.in(module))
+                        .toList();
         slowNode = health.hasSlowNode();
         verified |= inService && !health.isInconclusive();
         complete =
@@ -134,6 +150,12 @@ public final class HealthWatch {
             // Every node reports all errors, but an error disqualifies only the node that has it.
             Impact impact = error.node().equals(ownNode) ? Impact.CANNOT_TAKE_OVER : Impact.NONE;
             problems.add(Objects.requireNonNull(error.problem()).in(module).with(impact));
+        }
+        for (Problem volume : exhaustedVolumes) {
+            if (applicationFails
+                    && problems.stream().noneMatch(each -> each.id().equals(volume.id()))) {
+                problems.add(volume);
+            }
         }
         if (!failure.isEmpty()) {
             problems.add(incomplete(ProblemCode.HEALTH_CHECK_FAILS.here().with("error", failure)));

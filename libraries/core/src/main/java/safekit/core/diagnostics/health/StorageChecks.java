@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.health.CheckResult.Check;
 import safekit.core.diagnostics.health.Fact.Volume;
-import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
+import safekit.core.diagnostics.status.FullVolumes;
 
 /** Checks the volumes of the replicated directories: mounted, large enough, equally capable. */
 final class StorageChecks {
@@ -88,12 +88,30 @@ final class StorageChecks {
         }
     }
 
-    private static void space(String node, Volume volume, CheckLog log) {
+    /** The volumes that count as full if the application fails on this node. */
+    static List<Problem> exhausted(NodeFacts facts) {
+        return facts.all(Volume.class).stream()
+                .filter(each -> FullVolumes.isExhausted(each.totalBytes(), each.freeBytes()))
+                .map(
+                        each ->
+                                shortage(ProblemCode.VOLUME_FULL, facts.node(), each)
+                                        .with("shortage", lowSpace(each)))
+                .toList();
+    }
 
-        var show = Fix.on(node, "df -h --output " + shellWord(volume.directory()));
-        Problem full = ProblemCode.VOLUME_FULL.on(node).about(volume.directory()).fixedBy(show);
-        Problem low =
-                ProblemCode.VOLUME_NEARLY_FULL.on(node).about(volume.directory()).fixedBy(show);
+    private static Problem shortage(ProblemCode code, String node, Volume volume) {
+        return code.on(node)
+                .about(volume.directory())
+                .fixedOnNodeBy("df -h --output " + shellWord(volume.directory()));
+    }
+
+    private static Text lowSpace(Volume volume) {
+        return phrase("volume.lowSpace", volume.freeBytes() / MIB, volume.totalBytes() / MIB);
+    }
+
+    private static void space(String node, Volume volume, CheckLog log) {
+        Problem full = shortage(ProblemCode.VOLUME_FULL, node, volume);
+        Problem low = shortage(ProblemCode.VOLUME_NEARLY_FULL, node, volume);
         boolean counted = volume.totalInodes() > 0;
         if (volume.freeBytes() < MIB) {
             log.error(full.with("shortage", phrase("volume.full")));
@@ -103,9 +121,7 @@ final class StorageChecks {
             return;
         }
         if (volume.freeBytes() < volume.totalBytes() / 100 * LOW_PERCENT) {
-            Text left =
-                    phrase("volume.lowSpace", volume.freeBytes() / MIB, volume.totalBytes() / MIB);
-            log.warn(low.with("shortage", left));
+            log.warn(low.with("shortage", lowSpace(volume)));
         }
         if (counted && volume.freeInodes() < volume.totalInodes() / 100 * LOW_PERCENT) {
             Text left = phrase("volume.lowInodes", volume.freeInodes(), volume.totalInodes());

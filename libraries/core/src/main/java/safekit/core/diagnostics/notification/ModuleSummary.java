@@ -150,7 +150,8 @@ public record ModuleSummary(String module, String text, boolean outage, List<Str
         }
 
         private Optional<Problem> failure() {
-            return find(each -> each.code().is(Trait.CAUSE) && !each.code().is(Trait.TRANSIENT));
+            return find(each -> each.code().is(Trait.CAUSE) && !each.code().is(Trait.TRANSIENT))
+                    .map(each -> verdict.causeOf(each).orElse(each));
         }
 
         private Optional<Problem> lostNode() {

@@ -177,7 +177,7 @@ public record StatusView(Verdict report) {
         return Stream.concat(
                         ofPeer.stream()
                                 .filter(each -> each.code().is(Trait.CAUSE))
-                                .map(each -> each.what() + "."),
+                                .map(each -> report.causeOf(each).orElse(each).what() + "."),
                         ofPeer.stream()
                                 .filter(each -> stops.contains(each.code()))
                                 .map(each -> each.title(Language.ENGLISH) + ". " + each.cause()))

@@ -29,6 +29,7 @@ final class RepairAdvice {
                 all.stream()
                         .filter(each -> each.module().equals(view.module()))
                         .filter(each -> !ApplicationProblems.isExternal(each))
+                        .filter(each -> !FullVolumes.explain(all, each))
                         .map(Problem::code)
                         .toList();
         List<String> primaries = view.nodes(each -> each.state().state().serves());
@@ -54,6 +55,7 @@ final class RepairAdvice {
                                 .fixedBy(repair, view.fix("", "module start").when("when.fixed")));
             } else if (each.code() == ProblemCode.APPLICATION_FAILING
                     && each.impact() == Impact.NOT_SERVING
+                    && !FullVolumes.explain(all, each)
                     && !view.nodes(node -> node.copy() != Condition.Copy.NONE).isEmpty()) {
                 var steps = new ArrayList<>(each.remedies());
                 steps.add(repair.when("when.withoutRetries"));

@@ -106,7 +106,7 @@ public final class StatusEvaluator {
         evaluator.reportedProblems();
         evaluator.modules();
         evaluator.problems.addAll(others);
-        evaluator.problems = new ArrayList<>(evaluator.problems);
+        evaluator.problems = new ArrayList<>(FullVolumes.annotate(evaluator.problems));
         replicas.forEach(each -> each.correct(self, evaluator.lines, evaluator.problems));
         return Verdict.of(self, evaluator.members, evaluator.lines, evaluator.problems);
     }

@@ -158,6 +158,9 @@ public record Verdict(
     }
 
     private static boolean explains(Problem cause, Problem effect) {
+        if (FullVolumes.explains(cause, effect)) {
+            return true;
+        }
         if (effect.code().is(Trait.PEER)) {
             return cause.code() == ProblemCode.NODE_UNREACHABLE
                     && cause.node().equals(effect.subject().item());

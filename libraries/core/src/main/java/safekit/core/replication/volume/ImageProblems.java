@@ -11,6 +11,7 @@ import safekit.core.diagnostics.problem.Impact;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
+import safekit.core.diagnostics.status.FullVolumes;
 
 /** Decides what is wrong with the image of a replicated directory on this node. */
 public record ImageProblems(String module, String directory) {
@@ -40,10 +41,12 @@ public record ImageProblems(String module, String directory) {
         } else {
             return List.of();
         }
-        return List.of(
+        Problem low =
                 of(ProblemCode.IMAGE_NEARLY_FULL)
                         .with("shortage", shortage)
-                        .fixedBy(command("grow " + Image.largerSize(size))));
+                        .fixedBy(command("grow " + Image.largerSize(size)));
+        boolean full = FullVolumes.isExhausted(size, free) || (inodes > 0 && freeInodes == 0);
+        return List.of(full ? low.with(FullVolumes.EXHAUSTED, true) : low);
     }
 
     public Problem failed() {

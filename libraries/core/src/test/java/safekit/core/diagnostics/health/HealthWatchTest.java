@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import safekit.core.base.DisplayState;
 import safekit.core.base.Substate;
+import safekit.core.diagnostics.problem.Problem;
+import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.ha.maintenance.DrainPlan;
 
 class HealthWatchTest {
@@ -51,6 +53,23 @@ class HealthWatchTest {
 
         assertThat(isDue(3, SECOND, PRIM)).isTrue();
         assertThat(problems()).as("after a switchover").isEmpty();
+    }
+
+    @Test
+    void a_volume_with_little_space_is_full_while_the_application_fails() {
+        var volume = new Fact.Volume(Examples.DATA, "/", "ext4", false, 1 << 30, 9 << 20, 100, 50);
+        ModuleHealth health = compare(primary(volume), secondary(volume));
+        watch.setOwnNode("node1");
+        assertThat(isDue(0, PRIM, SECOND)).isTrue();
+        watch.finished(health, ofSeconds(0));
+        assertThat(watch.problems()).noneMatch(each -> each.code() == ProblemCode.VOLUME_FULL);
+
+        watch.setApplicationFails(true);
+        assertThat(isDue(0, PRIM, SECOND)).as("at once").isTrue();
+        assertThat(watch.problems())
+                .filteredOn(each -> each.code() == ProblemCode.VOLUME_FULL)
+                .map(Problem::id)
+                .containsExactly("VOLUME_FULL/db/node1/" + Examples.DATA);
     }
 
     @Test

@@ -73,6 +73,7 @@ public final class HealthMonitor {
             if (applied != null) {
                 watch.setOwnNode(applied.ownNode());
             }
+            watch.setApplicationFails(probe.applicationFails(name));
             if (watch.observe(observation(name, module.getValue(), applied), now())) {
                 ModuleConfig config = context.modules().readable(name);
                 watch.setDirectories(config == null ? "" : config.replicatedPart());

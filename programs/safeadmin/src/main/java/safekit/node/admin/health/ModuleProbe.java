@@ -8,6 +8,7 @@ import java.util.Set;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.status.Condition;
+import safekit.core.diagnostics.status.FullVolumes;
 import safekit.node.admin.platform.supervision.ModuleCalls;
 import safekit.node.admin.platform.supervision.ModuleSettings;
 import safekit.node.admin.platform.table.ModuleConditions;
@@ -38,6 +39,12 @@ public record ModuleProbe(ModuleCalls calls, ModuleConditions conditions, Module
                 .filter(each -> each.module().equals(module))
                 .filter(each -> each.impact().isImmediate())
                 .toList();
+    }
+
+    /** Whether the module's application fails on this node, or has stopped the module. */
+    boolean applicationFails(String module) {
+        return conditions.problems(settings.publisher().conditions()).stream()
+                .anyMatch(each -> each.module().equals(module) && FullVolumes.canCause(each));
     }
 
     /** The open problems that endanger the data later. */
