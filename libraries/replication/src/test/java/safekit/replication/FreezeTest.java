@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.ha.mirror.Event;
 import safekit.linux.fuse.CopyOnWriteView;
@@ -198,6 +200,125 @@ class FreezeTest {
         assertThat(Files.readAllBytes(pair.primary.directory.resolve("file")))
                 .isEqualTo(acknowledged);
         assertThat(files.failure()).contains("left its role");
+    }
+
+    private FrozenFiles freezeWithSpool(int limit) throws IOException {
+        FrozenFiles files = freeze(64 * MIB);
+        files.allowSpool(limit);
+        return files;
+    }
+
+    /** Runs in the parent of the secondary's two directories, which are $1 and $2. */
+    private String inParent(String script) throws IOException {
+        return sh(
+                pair.base,
+                "set -- %s %s; export TAR_OPTIONS=--warning=none; %s"
+                        .formatted(
+                                pair.base.relativize(pair.secondary.directory),
+                                pair.base.relativize(pair.secondary.other),
+                                script));
+    }
+
+    private FrozenFiles hold(int limit) throws IOException {
+        FrozenFiles files = freezeWithSpool(limit);
+        inParent("find . -xdev");
+        assertThat(files.spooledFor()).isEqualTo("find");
+        return files;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "tar --one-file-system --exclude=$PWD/$1/tmp -c . | tar -xO ./$1/file",
+                "read v <$1/version; TAR_OPTIONS=\"$TAR_OPTIONS --one-file-system\" tar -c . | tar -xO ./$1/file",
+                "find $PWD -xdev -path $PWD/$1/file -exec cat {} +",
+                "to=$(mktemp -d); cp -ax . $to; cat $to/$1/file; rm -r $to"
+            })
+    void a_program_that_stays_on_one_file_system_gets_the_files(String backup) throws IOException {
+        sh(pair.primary.directory, "echo 1 >version; echo first >file");
+        FrozenFiles files = freezeWithSpool(64 * MIB);
+        sh(pair.primary.directory, "echo second >file");
+        assertThat(inParent(backup)).isEqualTo("second\n");
+
+        sh(pair.primary.directory, "echo third >file");
+        pair.primary.replication.checkpoint(50);
+        write("large", 9 * MIB);
+        Host.until(() -> files.savedBytes() > 9 * MIB);
+        assertThat(pair.secondary.directory.resolve("file")).hasContent("second");
+        assertThat(pair.secondary.directory.resolve("large")).doesNotExist();
+
+        files.abortIfMissed();
+        files.release();
+        write("large", 5 * MIB);
+        pair.primary.await(Event.Checkpointed.class, done -> done.token() == 50);
+        awaitApplied();
+        Host.until(files::isFinished);
+        assertThat(files.failure()).isEmpty();
+        assertThat(files.unread()).isEmpty();
+        Trees.equal(pair, "after the release");
+    }
+
+    @Test
+    void a_program_that_is_given_the_directories_keeps_the_snapshot() throws IOException {
+        sh(pair.primary.directory, "echo first >file");
+        FrozenFiles files = freezeWithSpool(MIB);
+        sh(pair.primary.directory, "echo second >file");
+        assertThat(inParent("tar --one-file-system -c . $1 $2 | tar -xO $1/file"))
+                .isEqualTo("first\n");
+        files.abortIfMissed();
+        assertThat(files.spooledFor()).isEmpty();
+        assertThat(files.failure()).isEmpty();
+    }
+
+    @Test
+    void two_directories_are_never_copied_at_different_instants() throws IOException {
+        sh(pair.primary.directory, "echo first >file");
+        sh(pair.primary.other, "echo first >file");
+        FrozenFiles files = freezeWithSpool(MIB);
+        sh(pair.primary.directory, "echo second >file");
+        awaitApplied();
+        inParent("tar -c $1 | wc -c; tar --one-file-system -c . | wc -c");
+        files.abortIfMissed();
+        assertThat(files.failure()).contains("stays on one file system");
+    }
+
+    @Test
+    void a_takeover_applies_the_spool() throws IOException {
+        FrozenFiles files = hold(64 * MIB);
+        byte[] acknowledged = write("file", 5 * MIB);
+        pair.takeOver();
+        assertThat(Files.readAllBytes(pair.primary.directory.resolve("file")))
+                .isEqualTo(acknowledged);
+        assertThat(files.failure()).contains("left its role");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3 * MIB})
+    void a_full_spool_ends_the_freeze_and_keeps_the_order(int limit) throws IOException {
+        FrozenFiles files = hold(limit);
+        for (int round = 0; round < 8; round++) {
+            write("file", MIB + round);
+        }
+        Host.until(files::isFinished);
+        awaitApplied();
+        assertThat(files.failure()).contains("limit");
+        Trees.equal(pair, "after the abort");
+    }
+
+    @Test
+    void async_none_ends_a_hold_and_allows_no_other() throws IOException {
+        FrozenFiles files = hold(MIB);
+        write("file", 100);
+        pair.primary.async(false);
+        byte[] applied = write("file", 200);
+        assertThat(pair.secondary.directory.resolve("file")).hasBinaryContent(applied);
+        assertThat(files.failure()).contains("async");
+
+        Host.until(files::isFinished);
+        FrozenFiles next = freezeWithSpool(MIB);
+        inParent("cat $1/file | wc -c; find . -xdev");
+        next.abortIfMissed();
+        assertThat(next.failure()).contains("stays on one file system");
     }
 
     @Test

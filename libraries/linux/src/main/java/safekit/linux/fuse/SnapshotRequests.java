@@ -50,6 +50,9 @@ final class SnapshotRequests implements View {
     private int serveIfIntact(Exchange x) {
         try {
             int result = serveFile(x, served.file(x.request.node()));
+            if (snapshot.isOutdated()) {
+                return -Errno.ESTALE;
+            }
             return snapshot.store.hasEnded() ? -Errno.EIO : result;
         } catch (EOFException _) {
             return -Errno.EINVAL; // A program has made up an offset in a directory.
@@ -64,8 +67,10 @@ final class SnapshotRequests implements View {
             case FuseOpcode.LOOKUP -> lookup(x, file);
             case FuseOpcode.GETATTR -> {
                 x.answer.attributes(snapshot.status(file));
-                if (x.request.node() == MountState.ROOT && !snapshot.readers.hasRead()) {
-                    snapshot.readers.examinesRoot(x.request.pid());
+                if (x.request.node() == MountState.ROOT && !snapshot.readers.hasCopied()) {
+                    if (snapshot.readers.isUncoveredFor(x.request.pid())) {
+                        yield -Errno.ESTALE; // The kernel resolves the path again.
+                    }
                     // The kernel must ask for the next process too.
                     Memory.putLong(x.answer.body(), 0);
                 }
@@ -177,6 +182,7 @@ final class SnapshotRequests implements View {
         if (!hasEntries.get()) {
             snapshot.readers.markRead();
         }
+        snapshot.readers.markListed();
         return used[0];
     }
 
@@ -213,7 +219,7 @@ final class SnapshotRequests implements View {
         if (blocks != null) {
             blocks.restore(x.answer.body(), from, from + wanted);
         }
-        snapshot.readers.markRead();
+        snapshot.readers.markDataRead();
         return wanted;
     }
 

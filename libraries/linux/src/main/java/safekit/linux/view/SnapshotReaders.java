@@ -1,11 +1,9 @@
 package safekit.linux.view;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.file.LowerTree;
 import safekit.linux.watch.FileEvents;
@@ -18,26 +16,22 @@ import safekit.linux.watch.FileEvents;
 public final class SnapshotReaders implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(SnapshotReaders.class.getName());
 
-    private static final Pattern ONE_FILE_SYSTEM =
-            Pattern.compile("\0(--one-file-system|--exclude-other-filesystems|-xdev|-mount)\0");
-    private static final Pattern SHORT_OPTION = Pattern.compile("\0-[a-zA-Z]*x[a-zA-Z]*\0");
-    private static final Set<String> WITH_SHORT_OPTION = Set.of("rsync", "cp", "restic", "borg");
-
     private final long command;
-    private final Pattern exclusion;
+    private final Predicate<ReaderCommand> uncover;
     private @Nullable FileEvents readsBelow;
     private volatile boolean read;
+    private volatile boolean listed;
+    private volatile boolean dataRead;
     private volatile String mistake = "";
 
     /**
      * @param command a process, whose descendants are known by its UTS namespace
+     * @param uncover is given each of them that stays on one file system and reaches the snapshot.
+     *     Returns whether it has unmounted the snapshot
      */
-    public SnapshotReaders(Path directory, LowerTree tree, long command) {
-        exclusion =
-                Pattern.compile(
-                        "\0(--exclude|-e|-path|-name)[=\0][^\0]*"
-                                + Pattern.quote(String.valueOf(directory.getFileName())));
+    public SnapshotReaders(LowerTree tree, long command, Predicate<ReaderCommand> uncover) {
         this.command = command;
+        this.uncover = uncover;
         try {
             readsBelow = FileEvents.ofReadsIn(tree.descriptor());
         } catch (IOException unsupported) {
@@ -56,29 +50,45 @@ public final class SnapshotReaders implements AutoCloseable {
         return read;
     }
 
+    public void markListed() {
+        listed = true;
+    }
+
+    public void markDataRead() {
+        read = true;
+        dataRead = true;
+    }
+
+    public boolean hasReadData() {
+        return dataRead;
+    }
+
+    /** Whether the snapshot seems to have been copied. A look at a single file does not count. */
+    public boolean hasCopied() {
+        return listed && dataRead;
+    }
+
+    /** Whatever has looked at the snapshot before was not a backup. */
+    public void markSkipped(ReaderCommand by) {
+        read = false;
+        mistake =
+                by.program()
+                        + " stays on one file system, and has skipped it. Add that directory to its paths, or to its --exclude options";
+    }
+
     /** Called while this process waits for the attributes of the snapshot's root. */
-    public void examinesRoot(long pid) {
+    public boolean isUncoveredFor(long pid) {
         Path process = Path.of("/proc/" + pid);
         try {
-            if (Files.isSameFile(
+            if (!Files.isSameFile(
                     process.resolve("ns/uts"), Path.of("/proc/" + command + "/ns/uts"))) {
-                String line =
-                        Files.readString(process.resolve("cmdline"), StandardCharsets.ISO_8859_1);
-                String name =
-                        Files.readString(process.resolve("comm"), StandardCharsets.ISO_8859_1)
-                                .strip();
-                boolean stays =
-                        ONE_FILE_SYSTEM.matcher(line).find()
-                                || (WITH_SHORT_OPTION.contains(name)
-                                        && SHORT_OPTION.matcher(line).find());
-                if (stays && !exclusion.matcher(line).find()) {
-                    mistake =
-                            name
-                                    + " stays on one file system, and has skipped it. Add that directory to its paths, or to its --exclude options";
-                }
+                return false;
             }
+            ReaderCommand reader = ReaderCommand.of(process);
+            return reader != null && uncover.test(reader);
         } catch (IOException ended) {
             LOG.log(System.Logger.Level.DEBUG, "a user of a snapshot cannot be identified", ended);
+            return false;
         }
     }
 

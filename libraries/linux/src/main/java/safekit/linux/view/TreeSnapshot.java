@@ -46,6 +46,7 @@ public final class TreeSnapshot {
     private final Map<InodeId, Original> changed = new HashMap<>();
     private final Set<InodeId> created = ConcurrentHashMap.newKeySet();
     private final MemorySegment buffer = Arena.ofAuto().allocate(SavedBlocks.BUFFER_BYTES);
+    private volatile boolean outdated;
 
     /** A file as it was. The snapshot's lock guards the fields that are not volatile. */
     public static final class Original {
@@ -248,6 +249,20 @@ public final class TreeSnapshot {
     /** Opens the file as it is now. Returns a descriptor or a negated errno. */
     public int open(InodeId file) {
         return tree.open(file, OpenFlags.READ_ONLY | OpenFlags.NO_ATIME);
+    }
+
+    public synchronized boolean hasChanged() {
+        return !changed.isEmpty();
+    }
+
+    /** Notes that programs now find the tree itself, which no longer changes, at its path. */
+    public void markReplaced() {
+        outdated = hasChanged();
+    }
+
+    /** Whether a program that still uses the snapshot would mix two instants. */
+    public boolean isOutdated() {
+        return outdated;
     }
 
     /** Null if the file has not changed yet. */

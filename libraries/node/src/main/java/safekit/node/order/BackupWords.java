@@ -15,6 +15,9 @@ public final class BackupWords {
     /** The answer lists the directories that the last command has not read. */
     public static final String UNREAD = "backup-unread";
 
+    /** The answer names the program for which the last command needed a spool, if it did. */
+    public static final String SPOOLED = "backup-spooled";
+
     private BackupWords() {}
 
     /** What the replicated files are doing. */
@@ -30,15 +33,18 @@ public final class BackupWords {
      * @param drill whether the command is an isolated drill; earlier releases ignore it
      */
     public record Begin(int id, int pid, int spoolMib, int seconds, boolean drill) {
+        /** A spool always has a limit, because a failover must apply it. */
+        public int limitOfSpoolMib() {
+            return spoolMib == BackupPlan.NO_LIMIT_MIB ? 1024 : spoolMib;
+        }
+
         public String[] words() {
-            // The process of a release without snapshots knows only the first limit. It must apply
-            // that much in a failover.
-            int ofSpool = spoolMib == BackupPlan.NO_LIMIT_MIB ? 1024 : spoolMib;
+            // The process of a release without snapshots knows only the first limit.
             return new String[] {
                 BEGIN,
                 "" + id,
                 "" + pid,
-                "" + ofSpool,
+                "" + limitOfSpoolMib(),
                 "" + seconds,
                 drill ? "1" : "0",
                 "" + spoolMib

@@ -37,6 +37,10 @@ final class Backlog {
         return next != null && next.link() != null;
     }
 
+    boolean frameFollows(QueuedFrame.Session session) {
+        return frameFollows() && queue.element().session().equals(session);
+    }
+
     /** Keeps the operations of a frame. */
     void add(QueuedFrame.Session session, Link link, FrameReader frame, ByteBuffer from) {
         ReceiveBuffer.Slab slab = received.store(from, frame.from(), frame.to());
@@ -94,7 +98,7 @@ final class Backlog {
         full = bytes > MAX_BYTES;
     }
 
-    private void free(QueuedFrame item) {
+    void free(QueuedFrame item) {
         if (item.slab() != null) {
             received.release(item.slab());
         }

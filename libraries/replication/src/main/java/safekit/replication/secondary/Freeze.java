@@ -2,13 +2,17 @@ package safekit.replication.secondary;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.file.LowerTree;
@@ -16,6 +20,7 @@ import safekit.linux.fuse.FuseMount;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.linux.mount.PinnedMount;
+import safekit.linux.view.ReaderCommand;
 import safekit.linux.view.SnapshotReaders;
 import safekit.linux.view.SnapshotStore;
 import safekit.linux.view.TreeSnapshot;
@@ -25,17 +30,23 @@ import safekit.replication.tree.SnapshotTree;
 /**
  * Shows the secondary's files as they were at one instant, for a backup or a drill, by mounting a
  * snapshot over each directory. Changes are applied below as usual, so a takeover only has to
- * unmount them. Thread-safe.
+ * unmount them. For a program that would skip those mounts, a {@link SpoolHold} takes their place.
+ * Thread-safe.
  */
 public final class Freeze implements FrozenFiles {
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final Source source;
     private final SnapshotStore store;
+    private final Predicate<SpoolHold> holder;
+    private final Runnable wake;
     private final List<FuseMount> mounts = new ArrayList<>();
     private final List<PinnedMount> pins = new ArrayList<>();
     private final Map<Path, TreeSnapshot> snapshots = new LinkedHashMap<>();
     private volatile List<Path> unread = List.of();
+    private volatile long spoolLimit;
+    private volatile @Nullable SpoolHold hold;
+    private volatile String heldFor = "";
     private boolean detached;
     private volatile boolean begun;
     private volatile boolean finished;
@@ -55,7 +66,14 @@ public final class Freeze implements FrozenFiles {
             long limit,
             long reader) {}
 
-    Freeze(Source source, BooleanSupplier primaryWaits) throws IOException {
+    /**
+     * @param holder queues a hold, or returns false if changes cannot wait
+     * @param wake makes the hold notice the end of the freeze
+     */
+    Freeze(Source source, BooleanSupplier primaryWaits, Predicate<SpoolHold> holder, Runnable wake)
+            throws IOException {
+        this.holder = holder;
+        this.wake = wake;
         this.source = source;
         store = new SnapshotStore(source.storage, source.limit, source.directories, primaryWaits);
     }
@@ -69,7 +87,10 @@ public final class Freeze implements FrozenFiles {
                                 new TreeSnapshot(
                                         tree,
                                         store,
-                                        new SnapshotReaders(path, tree, source.reader))));
+                                        new SnapshotReaders(
+                                                tree,
+                                                source.reader,
+                                                each -> uncoverFor(each, path)))));
         source.tree.setSnapshots(List.copyOf(snapshots.values()));
         Threads.start("snapshot", this::run);
     }
@@ -77,6 +98,7 @@ public final class Freeze implements FrozenFiles {
     private void run() throws InterruptedException {
         try {
             serve();
+            wake.run();
             unmount();
             store.close();
             source.tree.setSnapshots(List.of());
@@ -85,11 +107,13 @@ public final class Freeze implements FrozenFiles {
             }
             unread =
                     snapshots.entrySet().stream()
-                            .filter(each -> !each.getValue().readers.hasRead())
+                            .filter(each -> hold == null && !each.getValue().readers.hasRead())
                             .map(Map.Entry::getKey)
                             .toList();
             snapshots.values().forEach(each -> each.readers.close());
-            snapshots.clear();
+            synchronized (this) {
+                snapshots.clear();
+            }
             finished = true;
             while (!mounts.isEmpty()) {
                 mounts.removeLast().closeDetached();
@@ -103,7 +127,9 @@ public final class Freeze implements FrozenFiles {
         try {
             mount();
             while (!store.hasEnded()) {
-                store.requireSpace(0);
+                // A takeover must be able to apply the spool. Small files take more than their
+                // data.
+                store.requireSpace(2 * spooledBytes());
                 for (TreeSnapshot each : snapshots.values()) {
                     each.readers.poll();
                 }
@@ -134,9 +160,92 @@ public final class Freeze implements FrozenFiles {
         }
     }
 
+    /**
+     * Replaces the snapshots with a hold if the program would skip one, and returns whether it has.
+     * The program is waiting for the attributes of the directory that it has reached.
+     */
+    private boolean uncoverFor(ReaderCommand command, Path reached) {
+        try {
+            SpoolHold held = holdFor(command, reached);
+            while (held != null && !held.hasBegun() && !store.hasEnded()) {
+                Poll.pause(POLL);
+            }
+            return held != null && uncover(command, reached);
+        } catch (IOException failed) {
+            abort("the snapshot cannot be replaced by a spool: " + failed.getMessage());
+            return false;
+        }
+    }
+
+    private List<Path> skippedBy(ReaderCommand command, Path reached) {
+        return snapshots.entrySet().stream()
+                .filter(each -> !each.getValue().readers.hasCopied())
+                .map(Map.Entry::getKey)
+                .filter(each -> command.skips(each, each.equals(reached)))
+                .toList();
+    }
+
+    private synchronized @Nullable SpoolHold holdFor(ReaderCommand command, Path reached)
+            throws IOException {
+        List<Path> skipped = skippedBy(command, reached);
+        if (skipped.isEmpty() || spoolLimit == 0 || store.hasEnded()) {
+            return null;
+        }
+        if (hold == null && isAnyOnVolumeOfParent(skipped) && !hasReadChangedFiles(skipped)) {
+            var next = new SpoolHold(new Spool(source.storage, spoolLimit), store);
+            if (holder.test(next)) {
+                hold = next;
+                heldFor = command.program();
+            }
+        }
+        if (hold == null && skipped.contains(reached)) {
+            Objects.requireNonNull(snapshots.get(reached)).readers.markSkipped(command);
+        }
+        return hold;
+    }
+
+    /** A program skips a volume with or without a snapshot. */
+    private boolean isAnyOnVolumeOfParent(List<Path> directories) throws IOException {
+        for (Path each : directories) {
+            LowerTree tree = Objects.requireNonNull(source.directories.get(each));
+            Path below = Path.of("/proc/self/fd/" + tree.descriptor());
+            if (Files.getAttribute(below, "unix:dev")
+                    .equals(Files.getAttribute(each.resolve("..").normalize(), "unix:dev"))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A hold shows a later instant, which would not match what was read of other directories. */
+    private boolean hasReadChangedFiles(List<Path> skipped) {
+        return snapshots.entrySet().stream()
+                .filter(each -> !skipped.contains(each.getKey()))
+                .map(Map.Entry::getValue)
+                .anyMatch(each -> each.readers.hasReadData() && each.hasChanged());
+    }
+
+    private synchronized boolean uncover(ReaderCommand command, Path reached) throws IOException {
+        if (!detached && hasReadChangedFiles(skippedBy(command, reached))) {
+            abort(
+                    command.program()
+                            + " stays on one file system. Add the replicated directories to its paths");
+        }
+        if (store.hasEnded()) {
+            return false;
+        }
+        detach();
+        snapshots.values().forEach(TreeSnapshot::markReplaced);
+        return true;
+    }
+
     /** Ends the freeze, and returns when the directories are no longer covered. */
     public synchronized void unmount() throws IOException {
         abort(Secondary.ROLE_CHANGED);
+        detach();
+    }
+
+    private synchronized void detach() throws IOException {
         if (!detached) {
             detached = true;
             pins.forEach(PinnedMount::close);
@@ -154,12 +263,28 @@ public final class Freeze implements FrozenFiles {
 
     @Override
     public boolean isFinished() {
-        return finished;
+        SpoolHold held = hold;
+        return finished && (held == null || held.isFinished());
     }
 
     @Override
     public long savedBytes() {
-        return store.bytes();
+        return store.bytes() + spooledBytes();
+    }
+
+    private long spooledBytes() {
+        SpoolHold held = hold;
+        return held == null ? 0 : held.spooledBytes();
+    }
+
+    @Override
+    public void allowSpool(long limitBytes) {
+        spoolLimit = limitBytes;
+    }
+
+    @Override
+    public String spooledFor() {
+        return heldFor;
     }
 
     @Override
@@ -174,7 +299,7 @@ public final class Freeze implements FrozenFiles {
 
     @Override
     public synchronized void abortIfMissed() throws IOException {
-        if (begun && !store.hasEnded()) {
+        if (begun && hold == null && !store.hasEnded()) {
             for (var each : snapshots.entrySet()) {
                 String mistake = each.getValue().readers.mistake();
                 if (!mistake.isEmpty()) {

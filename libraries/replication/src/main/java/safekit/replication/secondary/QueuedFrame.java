@@ -23,6 +23,7 @@ record QueuedFrame(
     record Session(long id, Receiver receiver, Applier applier) {}
 
     private static final long FREEZE = -1;
+    private static final long HOLD = -2;
 
     /** The item at which a {@link Freeze} begins. */
     static QueuedFrame freeze(Session session) {
@@ -31,6 +32,15 @@ record QueuedFrame(
 
     boolean isFreeze() {
         return link == null && checkpoint == FREEZE;
+    }
+
+    /** The item at which a {@link SpoolHold} begins. */
+    static QueuedFrame hold(Session session) {
+        return new QueuedFrame(session, null, 0, null, 0, 0, false, HOLD, null);
+    }
+
+    boolean isHold() {
+        return link == null && checkpoint == HOLD;
     }
 
     int bytes() {

@@ -79,6 +79,7 @@ public final class Secondary {
     private final Thread applierThread;
     private QueuedFrame.@Nullable Session session;
     private volatile @Nullable Freeze freeze;
+    private volatile @Nullable SpoolHold hold;
 
     /**
      * Starts the thread that applies operations to this tree.
@@ -190,7 +191,9 @@ public final class Secondary {
         lock.lock();
         try {
             abortFreeze(ROLE_CHANGED);
-
+            while (isHeld() && !closed) {
+                changed.awaitUninterruptibly();
+            }
             long left = timeoutNanos;
             queueCloseFiles();
             long end = backlog.end();
@@ -241,7 +244,12 @@ public final class Secondary {
             if (verification.blocksFreeze()) {
                 throw new IOException("rfsverify is running");
             }
-            var next = new Freeze(source, () -> backlog.isFull() || !acknowledger.onReceipt());
+            var next =
+                    new Freeze(
+                            source,
+                            () -> backlog.isFull() || !acknowledger.onReceipt(),
+                            each -> beginHold(now, each),
+                            () -> locked(() -> {}));
             freeze = next;
             backlog.add(QueuedFrame.freeze(now));
             changed.signalAll();
@@ -260,6 +268,27 @@ public final class Secondary {
         Freeze latest = freeze;
         if (latest != null) {
             latest.abort(why);
+        }
+    }
+
+    private boolean isHeld() {
+        SpoolHold latest = hold;
+        return latest != null && !latest.isFinished();
+    }
+
+    /** Changes can wait only if they are acknowledged on receipt. */
+    private boolean beginHold(QueuedFrame.Session frozen, SpoolHold next) {
+        lock.lock();
+        try {
+            if (!accepts(frozen) || !acknowledger.onReceipt()) {
+                return false;
+            }
+            hold = next;
+            backlog.add(QueuedFrame.hold(frozen));
+            changed.signalAll();
+            return true;
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -303,7 +332,9 @@ public final class Secondary {
                 case ASYNC -> {
                     if (frame.signal() instanceof Signal.Async(boolean receipt)) {
                         acknowledger.setOnReceipt(receipt);
-
+                        if (!receipt && isHeld()) {
+                            abortFreeze("async was changed to none");
+                        }
                         acknowledger.acknowledge(link, now.id(), now.receiver());
                         link.wake();
                     }
@@ -407,6 +438,11 @@ public final class Secondary {
             } finally {
                 Objects.requireNonNull(freeze).begin(); // A failure aborts it.
             }
+            return;
+        }
+        if (item.isHold()) {
+            var frames = new SpoolHold.Frames(lock, changed, backlog, item.session(), () -> closed);
+            Objects.requireNonNull(hold).run(frames, each -> work(each, each.link()));
             return;
         }
         if (link == null) {

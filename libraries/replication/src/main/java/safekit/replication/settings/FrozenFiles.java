@@ -14,6 +14,15 @@ public interface FrozenFiles {
 
     long savedBytes();
 
+    /**
+     * If a program that stays on one file system is about to skip a snapshot, the snapshots are
+     * then unmounted, and changes wait in a spool of this size instead.
+     */
+    void allowSpool(long limitBytes);
+
+    /** The name of the program for which that has happened; or empty. */
+    String spooledFor();
+
     /** The directories into which no program has looked, once the freeze is finished. */
     List<Path> unread();
 

@@ -55,6 +55,8 @@ final class MirrorRequests {
                                             : backup.unread().stream()
                                                     .map(Path::toString)
                                                     .collect(Collectors.joining(", "))));
+            case BackupWords.SPOOLED ->
+                    answer.accept(Answer.ok(backup == null ? "" : backup.spooledFor()));
             case BackupWords.STATE -> answer.accept(backupState(Integer.parseInt(word(words, 1))));
             case ReplicaWords.FEED,
                     ReplicaWords.OFF,

@@ -116,12 +116,27 @@ class BackupRunTest {
     }
 
     @Test
+    void a_command_that_stays_on_one_file_system_copies_the_database() {
+        String tar = "tar --one-file-system --exclude=./var --exclude=./safekit";
+        String warnings =
+                secondary
+                        .sh(
+                                RUN
+                                        + "-- sh -ec '%s -cf var/copy.tar .; tar -df var/copy.tar ./replicated'"
+                                                .formatted(tar))
+                        .orThrow()
+                        .err();
+        assertThat(warnings).contains("spool");
+        secondary.sh("mkdir copy && tar -xf var/copy.tar -C copy ./replicated").orThrow();
+        secondary.sh(Postgres.checkOfCopy("copy/replicated")).orThrow();
+        secondary.sh("rm -r copy var/copy.tar").orThrow();
+        assertThat(secondary.sh(RUN + "-- " + tar + " -cf /dev/null . replicated").orThrow().err())
+                .doesNotContain("spool");
+        rolesAreUnchanged();
+    }
+
+    @Test
     void a_command_that_misses_the_snapshot_fails() {
-        String tar =
-                RUN
-                        + "-- tar -cf /dev/null --one-file-system --exclude=./var --exclude=./safekit .";
-        assertThat(secondary.sh(tar).exit()).isEqualTo(125);
-        secondary.sh(tar + " replicated").orThrow();
         secondary.sh(RUN + "-- ls -l").orThrow();
 
         secondary.sh("mkdir /tmp/view && mount --bind . /tmp/view").orThrow();

@@ -44,6 +44,9 @@ public final class BackupCommand {
         process = found;
 
         files = replication.freeze(module, (long) request.spoolMib() << 20, request.pid());
+        if (!request.drill()) {
+            files.allowSpool((long) request.limitOfSpoolMib() << 20);
+        }
     }
 
     public int id() {
@@ -62,6 +65,10 @@ public final class BackupCommand {
     /** Why the backup was aborted; empty if it was not. */
     public String failure() {
         return files.failure();
+    }
+
+    public String spooledFor() {
+        return files.spooledFor();
     }
 
     public List<Path> unread() {

@@ -44,16 +44,27 @@ record FreezeHandlers(Mirrors mirrors) {
                 BackupWords.State.ENDED,
                 call,
                 "the backup was aborted, so its copy must not be used");
-        // The process of an older release refuses this, but has frozen the files for every reader.
-        var unread =
-                mirrors.context()
-                        .calls()
-                        .call(mirrors.home(call.module()).name(), BackupWords.UNREAD);
-        if (unread.code() == 0 && !unread.output().isBlank()) {
+        String unread = askIfKnown(call, BackupWords.UNREAD);
+        if (!unread.isEmpty()) {
             call.warnWithLabel(
                     "the command has not read the snapshot of %s. If it should have, name that directory itself, and start its container within the command"
-                            .formatted(unread.output().strip()));
+                            .formatted(unread));
         }
+        String program = askIfKnown(call, BackupWords.SPOOLED);
+        if (!program.isEmpty()) {
+            call.warnWithLabel(
+                    "%s stays on one file system, so the changes had to wait in a spool, which can fill up and slows down a failover. The copy is consistent. To use a snapshot instead, add %s to the paths of %s"
+                            .formatted(
+                                    program,
+                                    String.join(" ", mirrors.directories(call.module())),
+                                    program));
+        }
+    }
+
+    /** The process of an older release refuses requests that it does not know. */
+    private String askIfKnown(Call call, String request) throws IOException, CommandFailed {
+        var answer = mirrors.context().calls().call(mirrors.home(call.module()).name(), request);
+        return answer.code() == 0 ? answer.output().strip() : "";
     }
 
     static int limit(Call call, Parameter<Integer> parameter, int usual) throws CommandFailed {
