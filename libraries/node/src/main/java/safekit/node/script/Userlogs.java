@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
+import safekit.core.base.WallClock;
 import safekit.core.ha.script.ScriptCall;
 import safekit.core.ha.script.Userlog;
 import safekit.linux.file.FileWriters;
@@ -51,6 +53,11 @@ public record Userlogs(ModuleHome module) {
     public void prune(long maxBytes) throws IOException {
         var closed = new ArrayList<>(list());
         closed.removeIf(FileWriters::exist);
+        // What is dated in the future was written before the clock was set back.
+        long now = System.currentTimeMillis();
+        closed.sort(
+                Comparator.comparing(
+                        file -> !WallClock.isFuture(file.toFile().lastModified(), now)));
         long total = closed.stream().mapToLong(file -> file.toFile().length()).sum();
         for (Path file : closed) {
             if (total < maxBytes) {

@@ -62,7 +62,9 @@ public final class CommandLog implements AutoCloseable {
                 new Database(
                         file,
                         SCHEMA,
-                        connection -> Retention.applyToCommands(connection, Dates.nowMicros()),
+                        connection ->
+                                Retention.applyToCommands(
+                                        connection, Retention.cautiousNow(connection, "command")),
                         (connection, lines, why) ->
                                 insert(
                                         connection,

@@ -89,7 +89,11 @@ public final class ModuleLog implements AutoCloseable {
                 new Database(
                         file,
                         SCHEMA,
-                        connection -> Retention.apply(connection, "log", Dates.nowMicros()),
+                        connection ->
+                                Retention.apply(
+                                        connection,
+                                        "log",
+                                        Retention.cautiousNow(connection, "log")),
                         (connection, lines, why) ->
                                 insert(
                                         connection,

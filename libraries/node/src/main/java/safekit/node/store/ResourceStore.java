@@ -42,7 +42,11 @@ public final class ResourceStore implements AutoCloseable {
                 new Database(
                         file,
                         SCHEMA,
-                        connection -> Retention.apply(connection, "history", Dates.nowMicros()),
+                        connection ->
+                                Retention.apply(
+                                        connection,
+                                        "history",
+                                        Retention.cautiousNow(connection, "history")),
                         Database.Losses.IGNORED);
     }
 

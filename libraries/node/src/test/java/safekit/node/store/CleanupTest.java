@@ -11,6 +11,8 @@ import java.sql.Statement;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import safekit.core.diagnostics.message.CommandLogLine;
 import safekit.core.diagnostics.message.Message;
 import safekit.node.store.CommandLog.Origin;
@@ -62,6 +64,22 @@ final class CleanupTest {
         Cleanup.MODULE_LOG.deleteExpired(file);
 
         assertThat(ModuleLog.last(file, 10, true)).extracting(LogEntry::id).containsExactly(2L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40 20 0, 2", "366 365 0, 3", "366 365, 2", "5 9999 0, 3", "-365 40 20, 2"})
+    void a_jump_of_the_clock_expires_no_lines(String daysAgo, int kept)
+            throws IOException, SQLException {
+        Path file = directory.resolve("log.db");
+        String[] ages = daysAgo.split(" ", -1);
+        try (var log = new ModuleLog(file)) {
+            List.of(ages).forEach(each -> write(log, each));
+        }
+        try (Connection connection = Sqlite.write(file, ModuleLog.SCHEMA)) {
+            Sqlite.execute(connection, "UPDATE log SET date = date - text * 86400000000");
+            Retention.apply(connection, "log", Retention.cautiousNow(connection, "log"));
+        }
+        assertThat(ModuleLog.last(file, 10, true)).hasSize(kept);
     }
 
     @Test

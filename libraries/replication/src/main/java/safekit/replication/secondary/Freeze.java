@@ -127,8 +127,7 @@ public final class Freeze implements FrozenFiles {
         try {
             mount();
             while (!store.hasEnded()) {
-                // A takeover must be able to apply the spool. Small files take more than their
-                // data.
+                // A takeover must have room to apply the spool, even if it has many small files.
                 store.requireSpace(2 * spooledBytes());
                 for (TreeSnapshot each : snapshots.values()) {
                     each.readers.poll();

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.service.Mode;
+import safekit.linux.clock.SystemZone;
 import safekit.linux.concurrent.Interrupts;
 import safekit.linux.file.SpaceReserve;
 import safekit.linux.fuse.FuseMount;
@@ -87,6 +88,7 @@ public final class Main {
             Thread.setDefaultUncaughtExceptionHandler(
                     (thread, bug) -> lastWords(journal, feed, thread, bug));
             protectFromOomKiller(journal);
+            SystemZone.follow();
             int code = run(arguments, journal, feed, errors);
             storeExitCode(home, incarnation, code, errors);
             feed.finish(FINAL_FLUSH_MILLIS);

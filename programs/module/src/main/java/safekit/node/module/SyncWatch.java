@@ -1,14 +1,12 @@
 package safekit.node.module;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import safekit.core.base.LocalTimestamp;
 import safekit.core.base.Substate;
 import safekit.core.config.module.replication.CronSchedule;
+import safekit.core.config.module.replication.CronTimer;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.failover.ResourcePattern;
@@ -31,19 +29,13 @@ final class SyncWatch {
     private static final String LAST = "lastSync";
     private static final long STORE_INTERVAL_MILLIS = 20_000;
 
-    /**
-     * When the clock jumps forward by more minutes than this, no synchronization is made up for.
-     */
-    private static final long MAX_CATCH_UP_MINUTES = 180;
-
     private final long deltaMillis;
-    private final @Nullable CronSchedule schedule;
+    private final @Nullable CronTimer timer;
     private final StoredValues stored;
     private final ResourceBoard board;
     private final Journal journal;
     private long lastSync;
     private long storedSync;
-    private long minute = -1;
     private boolean wasSynced;
 
     SyncWatch(@Nullable Rfs rfs, ModuleParts parts) throws IOException {
@@ -53,7 +45,7 @@ final class SyncWatch {
         boolean active = rfs != null && rfs.resync().syncDeltaActive();
         deltaMillis = rfs != null && active ? rfs.resync().syncDelta().toMillis() : 0;
         String line = rfs == null ? "" : rfs.resync().syncAt();
-        schedule = line.isEmpty() ? null : CronSchedule.parse(line);
+        timer = line.isEmpty() ? null : new CronTimer(CronSchedule.parse(line));
         lastSync = stored.number(LAST, 0);
         storedSync = lastSync;
     }
@@ -87,7 +79,7 @@ final class SyncWatch {
         }
         boolean left = wasSynced && !synced;
         wasSynced = synced;
-        if (left || lastSync - storedSync >= STORE_INTERVAL_MILLIS) {
+        if (left || Math.abs(lastSync - storedSync) >= STORE_INTERVAL_MILLIS) {
             store();
         }
         long age = nowMillis - lastSync;
@@ -116,33 +108,10 @@ final class SyncWatch {
      * Whether a scheduled synchronization begins now. True once for each minute in the schedule.
      */
     boolean due(LocalDateTime now) {
-        CronSchedule times = schedule;
-        if (times == null) {
-            return false;
+        boolean due = timer != null && timer.fires(now);
+        if (due) {
+            journal.write(Message.RESOURCE_SET.line("rfs.syncat", Resources.UP, "syncat"), 0);
         }
-        long current = Math.floorDiv(now.toEpochSecond(ZoneOffset.UTC), 60);
-        long from = minute < 0 || current - minute > MAX_CATCH_UP_MINUTES ? current - 1 : minute;
-        boolean first = minute < 0;
-        minute = Math.max(minute, current);
-        for (long each = from + 1; each <= current && !first; each++) {
-            if (matches(times, now.minus(Duration.ofMinutes(current - each)))) {
-                journal.write(Message.RESOURCE_SET.line("rfs.syncat", Resources.UP, "syncat"), 0);
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean matches(CronSchedule times, LocalDateTime at) {
-        var time =
-                new LocalTimestamp(
-                        at.getYear(),
-                        at.getMonthValue(),
-                        at.getDayOfMonth(),
-                        at.getHour(),
-                        at.getMinute(),
-                        0,
-                        0);
-        return times.matches(time, at.getDayOfWeek().getValue() % 7);
+        return due;
     }
 }

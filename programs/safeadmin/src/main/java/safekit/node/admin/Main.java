@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import safekit.linux.client.HttpCaller;
+import safekit.linux.clock.SystemZone;
 import safekit.linux.concurrent.Interrupts;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.file.SpaceReserve;
@@ -58,6 +59,7 @@ public final class Main {
                 System.exit(1);
             }
             Thread.setDefaultUncaughtExceptionHandler(Main::broken);
+            SystemZone.follow();
             run(home);
         }
     }

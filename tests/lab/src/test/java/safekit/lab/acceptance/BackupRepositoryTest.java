@@ -127,4 +127,67 @@ class BackupRepositoryTest extends WithBackups {
         assertThat(outcome(node1)).contains("exit code 0");
         assertThat(fileIn("latest")).isEqualTo("waited\n");
     }
+
+    /** restic ignores libfaketime, so it is given the date. An earlier release sets no serial. */
+    private String backUpAt(String date, boolean serial, Path restic) {
+        sh(
+                node2,
+                """
+                while umount -l %2$s; do :; done; cp %1$s real
+                cat >dating <<E
+                #!/bin/bash
+                [ "\\$1" != backup ] || set -- "\\${@/#--tag=%3$s=*/--quiet}" --time "$(date -d '%4$s' '+%%F %%T')"
+                exec $PWD/real "\\$@"
+                E
+                chmod +x dating; mount --bind dating %2$s
+                """
+                        .formatted(restic, SYSTEM_RESTIC, serial ? "none" : "serial", date));
+        sh(node1, "echo '%s' >replicated/file".formatted(date));
+        return backUp();
+    }
+
+    @ParameterizedTest
+    @MethodSource("restics")
+    void the_latest_backup_is_the_one_that_was_taken_last(Path restic) {
+        String old = backUpAt("3 days ago", false, restic);
+        String ahead = backUpAt("next year", false, restic);
+        String right = backUpAt("2 days ago", false, restic);
+        assertThat(fileIn("latest")).isEqualTo("2 days ago\n");
+        String behind = backUpAt("last year", true, restic);
+        assertThat(fileIn("latest")).isEqualTo("last year\n");
+        String last = backUpAt("now", true, restic);
+        assertThat(backups()).containsExactly(last, behind, right, ahead, old);
+        node1.order("backup", "drill", "--check", "grep -rx now --include=file .");
+    }
+
+    @ParameterizedTest
+    @MethodSource("restics")
+    void retention_removes_what_exceeds_the_plan(Path restic) {
+        node1.order(
+                "backup", "set", "--keep-daily", "2", "--keep-weekly", "0", "--keep-monthly", "0");
+        backUpAt("2 days ago 12:00", true, restic);
+        String yesterday = backUpAt("yesterday 12:00", true, restic);
+        String today = backUpAt("12:00", true, restic);
+        assertThat(backups()).containsExactly(today, yesterday);
+    }
+
+    @Test
+    void the_schedule_follows_a_change_of_the_time_zone() {
+        node1.endDaemon();
+        node1.host().define("TZ", "");
+        node1.boot();
+        node1.order("backup", "list");
+        sh(
+                node1,
+                """
+                mkdir /run/upper /run/work
+                mount -t overlay -o lowerdir=/etc,upperdir=/run/upper,workdir=/run/work overlay /etc
+                cp /run/hosts /etc/hosts; ln -sf /usr/share/zoneinfo/Asia/Kathmandu /etc/localtime
+                """);
+        try {
+            assertThat(node1.attempt("backup", "list").out()).contains("-02-29T00:00:00+05:45");
+        } finally {
+            sh(node1, "umount -l /etc");
+        }
+    }
 }

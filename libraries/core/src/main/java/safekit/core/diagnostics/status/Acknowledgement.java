@@ -1,5 +1,6 @@
 package safekit.core.diagnostics.status;
 
+import safekit.core.base.WallClock;
 import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
@@ -34,7 +35,16 @@ public final class Acknowledgement {
                                 .when("when.endNow"));
     }
 
+    /** Adds when it was given, so that a clock that was ahead cannot hide a warning for a year. */
+    public static Problem givenAt(Problem notice, long nowSeconds) {
+        return notice.with("since", nowSeconds);
+    }
+
     public static boolean hasExpired(Problem notice, long nowSeconds) {
+        if (notice.parameters().get("since") instanceof Text.Amount(long since)
+                && WallClock.isFuture(since * 1000, nowSeconds * 1000)) {
+            return true;
+        }
         return !(notice.parameters().get("until") instanceof Text.Amount(long until)
                 && nowSeconds < until);
     }

@@ -41,7 +41,8 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
     public static Optional<Problem> lag(
             ReplicaPlan plan, FeedStatus feed, long servingSinceMillis, long nowMillis) {
         long since = feed.pointMillis() == 0 ? servingSinceMillis : feed.pointMillis();
-        if (feed.phase() == FeedStatus.Phase.IDLE || nowMillis - since <= MAX_LAG.toMillis()) {
+        if (feed.phase() == FeedStatus.Phase.IDLE
+                || Math.abs(nowMillis - since) <= MAX_LAG.toMillis()) {
             return Optional.empty();
         }
         return Optional.of(

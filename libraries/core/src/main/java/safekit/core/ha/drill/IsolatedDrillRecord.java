@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import safekit.core.base.WallClock;
 import safekit.core.config.module.replication.Schedule;
 import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Problem;
@@ -82,7 +83,8 @@ public record IsolatedDrillRecord(
         }
         boolean recentFailure =
                 lastResult.outcome() == Outcome.FAILED
-                        && nowMillis - lastResult.setup().id() < UNSCHEDULED_PROBLEM.toMillis();
+                        && !WallClock.hasPassed(
+                                UNSCHEDULED_PROBLEM, lastResult.setup().id(), nowMillis);
         String options = " --isolated -m " + problem.module();
         return scheduled || recentFailure
                 ? List.of(
@@ -104,7 +106,7 @@ public record IsolatedDrillRecord(
         Drill last = stored == null ? null : stored.lastResult;
         long since =
                 LongStream.of(configuredMillis, last == null ? 0 : last.setup().id())
-                        .filter(time -> time <= now.plusHours(1).toInstant().toEpochMilli())
+                        .filter(time -> !WallClock.isFuture(time, now.toInstant().toEpochMilli()))
                         .max()
                         .orElse(0);
         return schedule.next(Instant.ofEpochMilli(since).atZone(now.getZone()));

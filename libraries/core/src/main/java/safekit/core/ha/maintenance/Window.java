@@ -5,6 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.LineFormat;
+import safekit.core.base.WallClock;
 
 /**
  * The last {@code safekit maintenance on} or {@code off} of a module. Every node announces the one
@@ -110,9 +111,14 @@ public record Window(
         return new Window(serial + 1, false, until, 0, "safeadmin", "");
     }
 
-    /** Whether maintenance is still on after its planned end. */
+    /**
+     * Whether maintenance is still on after its planned end. One that a wrong clock has begun in
+     * the future must not keep failover off until then.
+     */
     public boolean isOverdue(long nowMillis) {
-        return on && nowMillis / 1000 >= until;
+        return on
+                && (nowMillis / 1000 >= until
+                        || (!isRepair() && WallClock.isFuture(since * 1000, nowMillis)));
     }
 
     /** The newer of the two windows. */

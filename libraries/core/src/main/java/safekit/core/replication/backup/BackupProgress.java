@@ -5,6 +5,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import safekit.core.base.WallClock;
 import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
@@ -48,9 +49,18 @@ public record BackupProgress(
      * nothing.
      */
     public ZonedDateTime due(BackupPlan plan, ZonedDateTime now) {
-        return coveredUntil > now.toEpochSecond() + GRACE_SECONDS
+        return isMisdated(now)
                 ? now
                 : plan.next(Instant.ofEpochSecond(coveredUntil).atZone(now.getZone()));
+    }
+
+    private boolean isMisdated(ZonedDateTime now) {
+        return WallClock.isFuture(coveredUntil * 1000, now.toInstant().toEpochMilli());
+    }
+
+    /** For {@link BackupOrder#newestFirst}, in milliseconds. */
+    public long horizon(long nowMillis) {
+        return Math.max(coveredUntil * 1000, nowMillis);
     }
 
     /**
@@ -83,6 +93,18 @@ public record BackupProgress(
                             .fixedBy(retry));
         }
         ZonedDateTime due = due(plan, now);
+        if (isMisdated(now)) {
+            problems.add(
+                    ProblemCode.BACKUP_MISDATED
+                            .here()
+                            .in(module)
+                            .with(
+                                    "time",
+                                    MINUTE.format(
+                                            Instant.ofEpochSecond(coveredUntil)
+                                                    .atZone(now.getZone())))
+                            .fixedBy(Fix.run("safekit healthcheck")));
+        }
         long grace = GRACE_SECONDS + (running && error.isEmpty() ? plan.seconds() : 0);
         if (now.isAfter(due.plusSeconds(grace))) {
             problems.add(

@@ -1,8 +1,8 @@
 package safekit.core.replication.replica;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
@@ -62,8 +62,15 @@ public final class PointRetention {
      */
     private static List<RecoveryPoint> lastOfEach(
             Duration period, int count, List<RecoveryPoint> points) {
-        var byPeriod = new LinkedHashMap<Long, RecoveryPoint>();
-        points.forEach(each -> byPeriod.putIfAbsent(each.epochMillis() / period.toMillis(), each));
-        return byPeriod.values().stream().limit(count + 2L).toList();
+        var last = new ArrayList<RecoveryPoint>();
+        long millis = period.toMillis();
+        for (RecoveryPoint each : points) {
+            // A period that comes again after the clock was set back is another one.
+            if (last.isEmpty()
+                    || last.getLast().epochMillis() / millis != each.epochMillis() / millis) {
+                last.add(each);
+            }
+        }
+        return last.stream().limit(count + 2L).toList();
     }
 }

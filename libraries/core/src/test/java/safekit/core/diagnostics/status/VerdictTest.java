@@ -9,6 +9,7 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.problem.Problem;
+import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
 
 /** Which problem explains which, and what counts as expected. */
@@ -56,6 +57,16 @@ class VerdictTest {
                                 stopped(Condition.Copy.OLD),
                                 Acknowledgement.of(warning, "root", "known", 1, "noon")));
         assertThat(verdict.causeOf(verdict.problems().getFirst())).contains(warning);
+    }
+
+    @Test
+    void an_acknowledgement_of_a_clock_that_was_ahead_has_expired() {
+        Problem warning = ProblemCode.BACKUP_OVERDUE.on("node1");
+        Problem notice =
+                Acknowledgement.givenAt(
+                        Acknowledgement.of(warning, "root", "known", 900_060, "noon"), 900_000);
+        assertThat(Acknowledgement.hasExpired(notice, 900_059)).isFalse();
+        assertThat(Acknowledgement.hasExpired(notice, 1000)).isTrue();
     }
 
     @Test

@@ -101,4 +101,12 @@ class WindowTest {
         assertThat(Observation.of(ready, Map.of("tcp.db", "down"), 600))
                 .isEqualTo(new Observation(Result.FAILED, "tcp.db is down"));
     }
+
+    @Test
+    void a_window_of_a_clock_that_was_ahead_is_overdue_unless_it_is_a_repair() {
+        long earlier = NOW - 86_400_000;
+        assertThat(OPEN.isOverdue(NOW - 60_000)).isFalse();
+        assertThat(OPEN.isOverdue(earlier)).isTrue();
+        assertThat(Window.NONE.openedForRepair(NOW, "bob").isOverdue(earlier)).isFalse();
+    }
 }

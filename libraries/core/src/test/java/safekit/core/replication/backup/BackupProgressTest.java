@@ -71,5 +71,6 @@ class BackupProgressTest {
     @Test
     void a_clock_that_was_ahead_does_not_suspend_the_backups() {
         assertThat(SET_UP.shouldBegin(NIGHTLY, DUE.minusYears(1))).isTrue();
+        assertThat(problems(SET_UP, -48)).containsExactly(ProblemCode.BACKUP_MISDATED);
     }
 }

@@ -12,10 +12,11 @@ class PointRetentionTest {
 
     private final List<RecoveryPoint> points = new ArrayList<>();
     private long now;
+    private long count;
 
     private void receive(long millis, Space space) {
         for (long end = now + millis; now < end; now += 5000) {
-            points.addFirst(new RecoveryPoint(now, now, now));
+            points.addFirst(new RecoveryPoint(++count, now, now));
             if (now % 60_000 == 0) {
                 points.removeAll(PointRetention.expired(points, 48, space));
             }
@@ -64,5 +65,13 @@ class PointRetentionTest {
         assertThat(point).isEqualTo(new RecoveryPoint(7, 1798985131200L, 255));
         assertThat(point.time()).isEqualTo("2027-01-03T14:05:31.200Z");
         assertThat(RecoveryPoint.parse(point.directoryName())).contains(point);
+    }
+
+    @Test
+    void hours_that_come_twice_do_not_displace_each_other() {
+        receive(10 * HOUR, Space.AMPLE);
+        now = 5 * HOUR;
+        receive(5 * HOUR, Space.AMPLE);
+        assertThat(points).filteredOn(each -> each.epochMillis() == 7 * HOUR - 5000).hasSize(2);
     }
 }

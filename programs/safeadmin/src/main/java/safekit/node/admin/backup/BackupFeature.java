@@ -95,7 +95,8 @@ public final class BackupFeature implements Feature {
                             .formatted(repository, other));
         }
         requireBucket(next);
-        boolean isNew = new Restic(mirrors.home(module), next, call).openOrCreate();
+        boolean isNew =
+                new Restic(mirrors.home(module), next, store.progress(module), call).openOrCreate();
         boolean isOther = before == null || !before.plan().repository().equals(repository);
         require(
                 isNew
@@ -230,7 +231,8 @@ public final class BackupFeature implements Feature {
         List<BackupList.Backup> backups = List.of();
         String error = null;
         try {
-            Restic.Listing listing = new Restic(home, settings, call).list(LIST_TIMEOUT);
+            Restic.Listing listing =
+                    new Restic(home, settings, store.progress(module), call).list(LIST_TIMEOUT);
             backups = listing.backups().stream().map(Snapshot::describe).toList();
             if (!listing.unreadable().isEmpty()) {
                 error = "the list lacks backups that cannot be read: " + listing.unreadable();

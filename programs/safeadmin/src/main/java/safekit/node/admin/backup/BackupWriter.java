@@ -11,6 +11,7 @@ import java.util.UUID;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.replication.backup.BackupPlan;
+import safekit.core.replication.backup.BackupRetention;
 import safekit.core.replication.backup.DataSize;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
@@ -31,13 +32,16 @@ record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan) {
             throws IOException, CommandFailed {
         packConfiguration();
         removeStaleLocks();
+        Restic.Listing earlier = restic.list(Restic.SHORT);
         String run = Snapshot.RUN + UUID.randomUUID();
         String safekit = module.home().safe().resolve("safekit").toString();
         var command = new ArrayList<>(List.of(safekit, "backup", "run", "-m", module.name()));
         command.addAll(List.of("--spool", "" + plan.spoolMib(), "-t", "" + plan.seconds(), "--"));
-        command.addAll(List.of("nice", "restic", "backup", "--quiet", host(), parent(node)));
+        command.addAll(List.of("nice", "restic", "backup", "--quiet", host()));
+        command.add(parent(node, earlier));
         command.add("--tag=" + String.join(",", Snapshot.INCOMPLETE, Snapshot.NODE + node, run));
         command.add("--tag=" + Snapshot.ALLOCATED + size.allocated());
+        command.add("--tag=" + Snapshot.SERIAL + earlier.nextSerial());
         command.add(CONFIGURATION);
         command.addAll(directories);
         try {
@@ -74,8 +78,8 @@ record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan) {
      * restic's own search for a parent fails if any snapshot is unreadable. It detects changes by
      * inode and ctime, so a backup from this node saves the most reading.
      */
-    private String parent(String node) throws IOException, CommandFailed {
-        return restic.list(Restic.SHORT).backups().stream()
+    private static String parent(String node, Restic.Listing earlier) {
+        return earlier.backups().stream()
                 .min(Comparator.comparing(each -> !each.has(Snapshot.NODE + node)))
                 .map(each -> "--parent=" + each.id())
                 .orElse("--force");
@@ -146,20 +150,21 @@ record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan) {
     }
 
     /**
-     * All backups of the last day stay, so that a backup of damaged data never displaces the one
-     * before it.
-     *
      * @param latest an incomplete snapshot after this one belongs to a backup that may still run
      */
     void applyRetention(Snapshot latest) throws IOException, CommandFailed {
         List<Snapshot> all = restic.list(Restic.SHORT).snapshots();
         var obsolete = new ArrayList<String>();
+        boolean isEarlier = false;
         for (Snapshot each : all) {
+            isEarlier |=
+                    each.has(Snapshot.RUN + latest.value(Snapshot.RUN))
+                            && !each.has(Snapshot.RECEIPT);
             if (each.has(Snapshot.RECEIPT)) {
                 obsolete.add(each.id());
             } else if (each.has(Snapshot.INCOMPLETE) && each.completeAmong(all)) {
                 tagComplete(Snapshot.RUN + each.value(Snapshot.RUN));
-            } else if (each.has(Snapshot.INCOMPLETE) && each.taken().isBefore(latest.taken())) {
+            } else if (each.has(Snapshot.INCOMPLETE) && isEarlier) {
                 obsolete.add(each.id());
             }
         }
@@ -167,17 +172,13 @@ record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan) {
             obsolete.addFirst("forget");
             restic.run(Restic.SHORT, obsolete.toArray(String[]::new));
         }
-        restic.run(
-                longTimeout(),
-                "forget",
-                "--prune",
-                host(),
-                "--tag=" + Snapshot.COMPLETE,
-                "--group-by=host",
-                "--keep-within=24h",
-                "--keep-daily=" + plan.keepDaily(),
-                "--keep-weekly=" + plan.keepWeekly(),
-                "--keep-monthly=" + plan.keepMonthly());
+        var expired = new ArrayList<String>();
+        BackupRetention.expired(restic.list(Restic.SHORT).backups(), Snapshot::taken, plan)
+                .forEach(each -> expired.add(each.id()));
+        if (!expired.isEmpty()) {
+            expired.addAll(0, List.of("forget", "--prune"));
+            restic.run(longTimeout(), expired.toArray(String[]::new));
+        }
     }
 
     private String host() {

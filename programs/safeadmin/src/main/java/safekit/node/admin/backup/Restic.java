@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,9 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.backup.BackupList;
 import safekit.core.base.BucketUrl;
+import safekit.core.replication.backup.BackupOrder;
 import safekit.core.replication.backup.BackupPlan;
+import safekit.core.replication.backup.BackupProgress;
 import safekit.core.replication.backup.DataSize;
 import safekit.linux.file.FileTree;
 import safekit.linux.process.Program;
@@ -39,22 +41,28 @@ final class Restic {
     private final ModuleHome module;
     private final BackupPlan plan;
     private final Programs programs;
+    private final BackupProgress progress;
     private final Set<String> shownWarnings = new HashSet<>();
 
     /** Wraps restic's array for the JSON library. */
     public record Snapshots(@Nullable List<Snapshot> all) {}
 
     /**
-     * @param snapshots the module's snapshots, the newest first
+     * @param snapshots the module's snapshots, the one that was taken last first
+     * @param nextSerial for a new backup
      * @param unreadable restic's messages about the snapshots that it has skipped; or empty
      */
-    record Listing(List<Snapshot> snapshots, String unreadable) {
+    record Listing(List<Snapshot> snapshots, long nextSerial, String unreadable) {
         List<Snapshot> backups() {
             return snapshots.stream().filter(each -> each.completeAmong(snapshots)).toList();
         }
     }
 
-    Restic(ModuleHome module, BackupStore.Settings settings, Reporter reporter)
+    Restic(
+            ModuleHome module,
+            BackupStore.Settings settings,
+            BackupProgress progress,
+            Reporter reporter)
             throws IOException, CommandFailed {
         if (Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
                 .noneMatch(each -> Files.isExecutable(Path.of(each, "restic")))) {
@@ -62,6 +70,7 @@ final class Restic {
                     .advise("install the package restic on both nodes");
         }
         this.module = module;
+        this.progress = progress;
         plan = settings.plan();
         Path directory = FileTree.createPrivateDirectory(module.userVar().resolve("backup"));
         BucketUrl bucket = BucketUrl.parse(plan.repository());
@@ -110,11 +119,16 @@ final class Restic {
     Listing list(Duration timeout) throws IOException, CommandFailed {
         Programs.Output output =
                 run(timeout, "snapshots", "--json", "--no-lock", "--host", module.name());
-        List<Snapshot> all = Json.read(Snapshots.class, "{\"all\":" + output.text() + "}").all();
+        List<Snapshot> all =
+                Objects.requireNonNullElse(
+                        Json.read(Snapshots.class, "{\"all\":" + output.text() + "}").all(),
+                        List.of());
+        var ids = new HashMap<String, String>();
+        all.forEach(each -> ids.put(each.firstId(), each.id()));
+        long now = System.currentTimeMillis();
         return new Listing(
-                Objects.requireNonNullElse(all, List.<Snapshot>of()).stream()
-                        .sorted(Comparator.comparing(Snapshot::taken).reversed())
-                        .toList(),
+                BackupOrder.newestFirst(all, each -> each.position(ids), progress.horizon(now)),
+                BackupOrder.nextSerial(all.stream().map(each -> each.position(ids)).toList(), now),
                 Programs.oneLine(
                         output.warnings()
                                 .lines()
@@ -160,7 +174,7 @@ final class Restic {
     void restore(Snapshot backup, Path target) throws IOException, CommandFailed {
         boolean sparse = restoresHoles();
         long free = target.toFile().getUsableSpace();
-        long needed = sparse ? allocatedSize(backup) : apparentSize(backup);
+        long needed = sparse ? backup.number(Snapshot.ALLOCATED) : apparentSize(backup);
         var tooLarge =
                 new CommandFailed(
                                 Code.TOO_LARGE,
@@ -188,12 +202,6 @@ final class Restic {
                     }
                     return true;
                 });
-    }
-
-    /** 0 for a backup of an earlier version, which did not record it. */
-    private static long allocatedSize(Snapshot backup) {
-        String bytes = backup.value(Snapshot.ALLOCATED);
-        return bytes.matches("[0-9]{1,18}") ? Long.parseLong(bytes) : 0;
     }
 
     private long apparentSize(Snapshot backup) throws IOException, CommandFailed {

@@ -48,6 +48,7 @@ record RestoreHandlers(Restore restores, BackupStore store) {
                 new Restic(
                         restores.mirrors().home(call.module()),
                         store.required(call.module()),
+                        store.progress(call.module()),
                         call);
         return new Backup(restic, restic.find(call.get(BackupOperations.BACKUP).strip()));
     }

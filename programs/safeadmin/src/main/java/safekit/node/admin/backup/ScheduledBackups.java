@@ -149,7 +149,7 @@ final class ScheduledBackups implements ProblemBoard.Source {
         String error = "It ended with an internal error";
         try {
             ModuleHome home = mirrors.home(module);
-            var restic = new Restic(home, settings, call);
+            var restic = new Restic(home, settings, progress, call);
             DataSize size = measure(restic, call);
             var writer = new BackupWriter(restic, home, settings.plan());
             Snapshot backup = writer.backUp(progress.node(), mirrors.directories(module), size);

@@ -3,10 +3,12 @@ package safekit.node.admin.backup;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.backup.BackupList;
+import safekit.core.replication.backup.BackupOrder;
 
 /**
  * The members of a snapshot in restic's JSON that are used here.
@@ -14,7 +16,11 @@ import safekit.api.backup.BackupList;
  * @param original its first ID; restic gives it a new one when its tags change
  */
 public record Snapshot(
-        String id, @Nullable String original, String time, @Nullable List<String> tags) {
+        String id,
+        @Nullable String original,
+        @Nullable String parent,
+        String time,
+        @Nullable List<String> tags) {
     /** restic may finish a snapshot just after the freeze was aborted, so each begins with this. */
     static final String INCOMPLETE = "safekit-incomplete";
 
@@ -30,6 +36,7 @@ public record Snapshot(
     static final String RUN = "run=";
     static final String NODE = "node=";
     static final String ALLOCATED = "allocated=";
+    static final String SERIAL = "serial=";
 
     private Stream<String> allTags() {
         return Objects.requireNonNullElse(tags, List.<String>of()).stream();
@@ -46,6 +53,28 @@ public record Snapshot(
                 .map(tag -> tag.substring(name.length()))
                 .findFirst()
                 .orElse("");
+    }
+
+    /** 0 if the snapshot does not have that tag, like those of earlier versions. */
+    long number(String name) {
+        String digits = value(name);
+        return digits.matches("[0-9]{1,18}") ? Long.parseLong(digits) : 0;
+    }
+
+    /**
+     * @param currentIds by first IDs, because the parent may have got a new one since
+     */
+    BackupOrder.Entry position(Map<String, String> currentIds) {
+        String earlier = Objects.requireNonNullElse(parent, "");
+        return new BackupOrder.Entry(
+                id,
+                currentIds.getOrDefault(earlier, earlier),
+                taken().toInstant().toEpochMilli(),
+                number(SERIAL));
+    }
+
+    String firstId() {
+        return Objects.requireNonNullElse(original, id);
     }
 
     /** Whether it is a backup that may be restored, given all snapshots of the module. */

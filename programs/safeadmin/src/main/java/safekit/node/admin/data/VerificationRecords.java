@@ -17,6 +17,7 @@ import safekit.api.replication.VerificationReport;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
+import safekit.core.base.WallClock;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Impact;
@@ -140,9 +141,8 @@ final class VerificationRecords implements ProblemBoard.Source {
     private List<Problem> runIfDue(ModuleHome module, Duration interval) throws IOException {
         String name = module.name();
         Path since = Files.exists(stamp(module)) ? stamp(module) : module.safeconf();
-        Duration age =
-                Duration.ofMillis(System.currentTimeMillis() - since.toFile().lastModified()).abs();
-        if (age.compareTo(interval) < 0
+        if (!WallClock.hasPassed(
+                        interval, since.toFile().lastModified(), System.currentTimeMillis())
                 || !context.states()
                         .of(name)
                         .equals(new DisplayState(ModuleState.SECOND, Substate.Ready))) {

@@ -45,16 +45,17 @@ record AcknowledgeHandlers(Home home, ProblemBoard board, StatusHandlers status)
     }
 
     private synchronized void acknowledge(Call call) throws IOException, CommandFailed {
-        long until =
-                Dates.now().getEpochSecond()
-                        + TimedOptions.seconds(call.get(MonitoringOperations.EXPIRY));
+        long now = Dates.now().getEpochSecond();
+        long until = now + TimedOptions.seconds(call.get(MonitoringOperations.EXPIRY));
         String reason = TimedOptions.reason(call.get(MonitoringOperations.REASON));
         String time = TimedOptions.date(until);
         List<Problem> warnings = warnings(call);
         var notices = new ArrayList<>(current());
         for (Problem warning : warnings) {
             notices.removeIf(each -> Acknowledgement.covers(each, warning));
-            notices.add(Acknowledgement.of(warning, call.author(), reason, until, time));
+            notices.add(
+                    Acknowledgement.givenAt(
+                            Acknowledgement.of(warning, call.author(), reason, until, time), now));
         }
         if (notices.size() > MAX_ACKNOWLEDGEMENTS) {
             throw new CommandFailed(

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import safekit.core.base.WallClock;
 import safekit.core.diagnostics.message.Level;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.diagnostics.notification.LogPosition;
@@ -50,13 +51,19 @@ record LogReader(ModuleHome module, String node) {
         boolean intact =
                 ModuleLog.withId(module.log(), start.id()).stream()
                         .anyMatch(entry -> entry.dateMicros() == start.micros());
+        // A date in the future would hide all lines until then.
+        long now = Dates.nowMicros();
+        LogPosition position =
+                !intact && WallClock.isFuture(start.micros() / 1000, now / 1000)
+                        ? LogPosition.from(now, start.state())
+                        : start;
+        long horizon = now + WallClock.TOLERANCE.toNanos() / 1000;
         List<LogEntry> entries =
                 intact
                         ? select(start.id(), null, Long.MIN_VALUE, Long.MAX_VALUE, PAGE)
-                        : select(0L, null, start.micros() + 1, Long.MAX_VALUE, PAGE);
+                        : select(0L, null, position.micros() + 1, horizon, PAGE);
         String peer = entries.isEmpty() ? "" : peer();
         var events = new ArrayList<Notification>();
-        LogPosition position = start;
         for (LogEntry each : entries.reversed()) {
             var time = Dates.instant(each.dateMicros()).atZone(ZoneId.systemDefault());
             LogPosition.Step step =

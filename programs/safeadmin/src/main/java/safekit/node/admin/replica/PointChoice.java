@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ReplicaOperations;
+import safekit.core.replication.replica.PointTimes;
 import safekit.core.replication.replica.RecoveryPoint;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.replica.store.PointStore;
@@ -91,7 +92,10 @@ final class PointChoice {
             wanted = "of " + call.get(ReplicaOperations.POINT) + " any more";
         } else if (call.has(ReplicaOperations.AT)) {
             Instant limit = past(call.get(ReplicaOperations.AT));
-            matching = matching.filter(each -> !Instant.parse(each).isAfter(limit));
+            matching =
+                    PointTimes.upTo(
+                            limit.toEpochMilli(), times, each -> Instant.parse(each).toEpochMilli())
+                            .stream();
             wanted = "up to " + limit;
         }
         var missing =

@@ -109,9 +109,12 @@ final class ReplicaMetrics implements Consumer<Samples> {
         };
     }
 
-    /** Computed at each scrape, so the age keeps growing while a measurement hangs. */
+    /**
+     * Computed at each scrape, so the age keeps growing while a measurement hangs. A point that is
+     * dated in the future must not look fresh.
+     */
     private static void addAge(Samples samples, String module, long pointMillis) {
-        long millis = Math.max(0, System.currentTimeMillis() - pointMillis);
+        long millis = Math.abs(System.currentTimeMillis() - pointMillis);
         samples.add(Metric.REPLICA_POINT_AGE_SECONDS, millis / 1000.0, module);
     }
 }

@@ -20,6 +20,7 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.address.LocalAddress;
 import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.replica.FeedStatus;
+import safekit.core.replication.replica.PointTimes;
 import safekit.core.replication.replica.RecoveryPoint;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.linux.concurrent.Poll;
@@ -380,7 +381,7 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
         long limit = PointChoice.past(call.get(ReplicaOperations.BEFORE)).toEpochMilli();
         PointStore store = StoreVolume.of(plan).open();
         List<RecoveryPoint> old =
-                store.points().stream().skip(1).filter(each -> each.epochMillis() < limit).toList();
+                PointTimes.before(limit, store.points(), System.currentTimeMillis());
         for (RecoveryPoint each : old) {
             store.delete(each);
         }

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import safekit.api.CommandFailed;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.platform.module.OptionalFiles;
+import safekit.node.disk.CreationOrder;
 import safekit.node.home.ModuleHome;
 
 /** The dumps of a module in {@code SAFEVAR/snapshot/modules/AM}. */
@@ -94,6 +95,9 @@ record DumpStore(ModuleHome module) {
                                 StandardOpenOption.CREATE,
                                 StandardOpenOption.WRITE);
                 var _ = channel.lock()) {
+            CreationOrder.markNewest(
+                    draft.resolve(CONTENTS),
+                    list().stream().map(each -> each.resolve(CONTENTS)).toList());
             Path dump = Files.move(draft, directory().resolve(name(entries("dump_*"))));
             for (Path old :
                     list().stream().filter(each -> !each.equals(dump)).skip(KEPT - 1).toList()) {
@@ -113,7 +117,9 @@ record DumpStore(ModuleHome module) {
     List<Path> list() throws IOException {
         return entries("dump_*").stream()
                 .filter(each -> Files.exists(each.resolve(CONTENTS)))
-                .sorted(Comparator.reverseOrder())
+                .sorted(
+                        Comparator.comparing(
+                                each -> each.resolve(CONTENTS), CreationOrder.NEWEST_FIRST))
                 .toList();
     }
 

@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +89,19 @@ class DumpTest {
                 .filteredOn(text -> !text.startsWith("<var"))
                 .containsExactly("echo 2", "echo 3", "echo 4");
         assertThat(read.redactor().mask("draft-secret")).isEqualTo("********");
+    }
+
+    @Test
+    void a_configuration_of_a_clock_that_was_ahead_is_not_the_newest_for_ever() throws IOException {
+        var history = new History(module.home());
+        apply();
+        Path first = history.saved(module).getFirst().archive();
+        Path ahead = Files.move(first, first.resolveSibling("db_2999-01-01_00-00-00.safe"));
+        Files.setLastModifiedTime(ahead, FileTime.from(Instant.now().plus(Duration.ofDays(365))));
+        apply();
+
+        assertThat(history.saved(module)).hasSize(2);
+        assertThat(history.saved(module).getLast().archive()).isEqualTo(ahead);
     }
 
     @Test

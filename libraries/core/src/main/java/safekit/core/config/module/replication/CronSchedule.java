@@ -3,7 +3,6 @@ package safekit.core.config.module.replication;
 import java.time.LocalDateTime;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
-import safekit.core.base.LocalTimestamp;
 
 /**
  * The minutes that a crontab line means. Each set has one bit for each minute, hour, day of the
@@ -29,17 +28,6 @@ public record CronSchedule(
                 Crontab.mask(fields[3], 3),
                 sunday ? weekdays | 1 : weekdays,
                 !fields[2].startsWith("*") && !fields[4].startsWith("*"));
-    }
-
-    /**
-     * Whether the line means this minute.
-     *
-     * @param weekday 0 = Sunday to 6 = Saturday
-     */
-    public boolean matches(LocalTimestamp time, int weekday) {
-        return has(minutes, time.minute())
-                && has(hours, time.hour())
-                && matchesDate(time.month(), time.day(), weekday);
     }
 
     /**

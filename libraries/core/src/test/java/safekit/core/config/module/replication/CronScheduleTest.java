@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import safekit.core.base.LocalTimestamp;
 
 class CronScheduleTest {
     /** This day is a Saturday. */
@@ -38,21 +38,29 @@ class CronScheduleTest {
         assertThat(times("0 1 1 * sun", DAY, 7)).containsExactly("29 01:00", "01 01:00");
     }
 
+    @Test
+    void only_a_small_jump_of_the_clock_is_made_up_for() {
+        var timer = new CronTimer(CronSchedule.parse("0 1 * * *"));
+        LocalDateTime due = DAY.plusHours(1);
+        assertThat(
+                        Stream.of(
+                                        DAY,
+                                        due.plusHours(1),
+                                        DAY,
+                                        due,
+                                        DAY.plusYears(1),
+                                        DAY.plusDays(1),
+                                        due.plusDays(1))
+                                .map(timer::fires))
+                .containsExactly(false, true, false, false, false, false, true);
+    }
+
     private static List<String> times(String line, LocalDateTime from, int days) {
-        var schedule = CronSchedule.parse(line);
+        var timer = new CronTimer(CronSchedule.parse(line));
         var found = new ArrayList<String>();
         for (int minute = 0; minute < days * 24 * 60; minute++) {
             LocalDateTime at = from.plusMinutes(minute);
-            var time =
-                    new LocalTimestamp(
-                            at.getYear(),
-                            at.getMonthValue(),
-                            at.getDayOfMonth(),
-                            at.getHour(),
-                            at.getMinute(),
-                            0,
-                            0);
-            if (schedule.matches(time, at.getDayOfWeek().getValue() % 7)) {
+            if (timer.fires(at)) {
                 found.add("%02d %tR".formatted(at.getDayOfMonth(), at));
             }
         }

@@ -24,6 +24,7 @@ import safekit.linux.process.Program;
 import safekit.node.admin.platform.module.ConfigSignature;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.module.OptionalFiles;
+import safekit.node.disk.CreationOrder;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 
@@ -55,7 +56,9 @@ public final class History {
             date = date.plusSeconds(1);
             file = file(module, date);
         }
+        List<Path> earlier = files(module);
         ModuleArchive.pack(module.current(), file, author);
+        CreationOrder.markNewest(file, earlier);
         List<Path> all = files(module);
         for (Path surplus : all.subList(Math.min(KEPT, all.size()), all.size())) {
             Files.delete(surplus);
@@ -80,8 +83,9 @@ public final class History {
     /** The files of this module, the newest first. */
     private List<Path> files(ModuleHome module) throws IOException {
         String mine = Pattern.quote(module.name()) + "_" + DATE + "\\.safe";
-        return OptionalFiles.listStrictly(directory, "*").reversed().stream()
+        return OptionalFiles.listStrictly(directory, "*").stream()
                 .filter(file -> file.getFileName().toString().matches(mine))
+                .sorted(CreationOrder.NEWEST_FIRST)
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.job.JobSummary;
+import safekit.core.base.WallClock;
 
 /** The running jobs of this node and the most recent finished ones. Thread-safe. */
 public final class Jobs {
@@ -24,7 +25,12 @@ public final class Jobs {
 
     public synchronized Job start(String operation, String module, String author) {
         // Ids follow the clock, so that a restarted safeadmin does not reuse them.
-        lastId = Math.max(lastId + 1, System.currentTimeMillis());
+        // Drills are dated by them, so they must not stay ahead after the clock was corrected.
+        long now = System.currentTimeMillis();
+        lastId = WallClock.isFuture(lastId, now) ? now : WallClock.nextSerial(lastId, now);
+        while (jobs.stream().anyMatch(each -> each.summary().id() == lastId)) {
+            lastId++;
+        }
         var summary =
                 new JobSummary(
                         lastId,

@@ -19,6 +19,7 @@ import safekit.api.Result;
 import safekit.api.Role;
 import safekit.api.catalog.Catalog;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.clock.SystemZone;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.job.Job;
 import safekit.node.admin.platform.job.Jobs;
@@ -66,6 +67,7 @@ public final class Dispatcher {
 
     /** Answers a request and returns its exit code. */
     public int dispatch(Caller connected, Request request, Answer answer) {
+        SystemZone.refresh();
         Arguments<?> arguments;
         try {
             arguments = parse(request.arguments());
