@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The visible processes. Those that start or exit during the scan may be missing. Immutable. */
@@ -35,6 +36,19 @@ public record ProcessTable(List<ProcessEntry> processes) {
     /** The process of that id, null when it has ended. */
     public static @Nullable ProcessEntry byId(long id) throws IOException {
         return entry(PROC.resolve(Long.toString(id)));
+    }
+
+    /** The real user id of a process; empty when it has ended. */
+    public static Optional<Integer> user(long id) {
+        try {
+            return Files.readAllLines(PROC.resolve(id + "/status"), StandardCharsets.ISO_8859_1)
+                    .stream()
+                    .filter(line -> line.startsWith("Uid:"))
+                    .map(line -> Integer.parseUnsignedInt(line.split("\t", -1)[1]))
+                    .findFirst();
+        } catch (IOException ended) {
+            return Optional.empty();
+        }
     }
 
     /** All processes of a group. */

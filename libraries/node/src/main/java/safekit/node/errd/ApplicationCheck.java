@@ -20,6 +20,7 @@ import safekit.core.diagnostics.problem.Severity;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.StoppedApplication;
 import safekit.core.diagnostics.status.StoppedApplication.Monitoring;
+import safekit.linux.process.ProcessEntry;
 import safekit.linux.process.ProcessTable;
 import safekit.linux.regex.BadExpression;
 import safekit.node.problem.ProblemBoard;
@@ -36,6 +37,7 @@ public final class ApplicationCheck {
     private final String application;
     private final ProblemBoard board;
     private final Systemctl systemctl;
+    private final LookAlikes lookAlikes;
 
     /** Services that were added to SERVICES while the application ran, until they are started. */
     private final Set<String> notStarted = ConcurrentHashMap.newKeySet();
@@ -51,9 +53,18 @@ public final class ApplicationCheck {
 
     private record Expected(MonitoredProcess process, Monitoring monitoring) {}
 
-    /** Checks nothing before {@link #expect} names an active class. */
+    /**
+     * Checks nothing before {@link #expect} names an active class.
+     *
+     * @param isOwn whether the module has started a process
+     */
     public ApplicationCheck(
-            String module, ModuleConfig config, ProblemBoard board, Systemctl systemctl) {
+            String module,
+            ModuleConfig config,
+            ProblemBoard board,
+            Systemctl systemctl,
+            Predicate<ProcessEntry> isOwn) {
+        lookAlikes = new LookAlikes(isOwn);
         this.module = module;
         this.config = config;
         this.board = board;
@@ -96,6 +107,12 @@ public final class ApplicationCheck {
         if (now.equals(expected)) {
             return;
         }
+        expected.stream()
+                .filter(
+                        before ->
+                                now.stream()
+                                        .noneMatch(each -> each.process().equals(before.process())))
+                .forEach(before -> lookAlikes.forget(before.process()));
         expected = List.copyOf(now);
         if (!polled) {
             polled = true;
@@ -188,11 +205,11 @@ public final class ApplicationCheck {
         return new StoppedApplication(each.process(), monitoring, phrase("application.noUnit"), "");
     }
 
-    private static @Nullable StoppedApplication process(Expected each, ProcessTable table)
+    private @Nullable StoppedApplication process(Expected each, ProcessTable table)
             throws IOException {
         MonitoredProcess process = each.process();
         try (var filter = ProcessFilter.of(process)) {
-            int count = filter.in(table).size();
+            int count = lookAlikes.removeFrom(process, filter.in(table)).size();
             if (count >= process.atLeast()) {
                 return null;
             }

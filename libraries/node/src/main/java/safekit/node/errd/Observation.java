@@ -39,8 +39,11 @@ record Observation(int running, Presence presence, Subscription.Targets targets,
     /**
      * Too few processes can be left only after one of the {@code atleast} oldest has exited. So
      * workers that come and go need not be watched, and cause no checks.
+     *
+     * @param matching also counts the {@link LookAlikes}, as {@code atmax} does
      */
-    static Observation of(MonitoredProcess process, List<ProcessEntry> found) throws IOException {
+    static Observation of(MonitoredProcess process, List<ProcessEntry> found, int matching)
+            throws IOException {
         long boot = BootId.read();
         List<ProcessIdentity> oldest =
                 found.stream()
@@ -53,7 +56,10 @@ record Observation(int running, Presence presence, Subscription.Targets targets,
             presence = isStale(process.pidFile()) ? Presence.CRASHED : Presence.MISSING;
         }
         return new Observation(
-                found.size(), presence, new Subscription.Targets(oldest, List.of()), false);
+                presence == Presence.RUNNING ? matching : found.size(),
+                presence,
+                new Subscription.Targets(oldest, List.of()),
+                false);
     }
 
     /**

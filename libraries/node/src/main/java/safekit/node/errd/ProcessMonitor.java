@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class ProcessMonitor implements AutoCloseable {
     private volatile List<Entry> entries;
 
     private final Results results;
+    private final LookAlikes lookAlikes;
     private final Polls processes;
     private final Polls services;
     private final Executor eventLoop;
@@ -116,8 +118,11 @@ public final class ProcessMonitor implements AutoCloseable {
      * Checks nothing before a class is active.
      *
      * @param eventLoop runs tasks in the event loop
+     * @param isOwn whether the module has started a process
      */
-    public ProcessMonitor(Errd errd, Results results, Executor eventLoop) {
+    public ProcessMonitor(
+            Errd errd, Results results, Executor eventLoop, Predicate<ProcessEntry> isOwn) {
+        lookAlikes = new LookAlikes(isOwn);
         this.errd = errd;
         this.results = results;
         this.eventLoop = eventLoop;
@@ -160,6 +165,7 @@ public final class ProcessMonitor implements AutoCloseable {
     private void end(Entry entry) {
         polls(entry).window(entry.process, 0);
         entry.close();
+        lookAlikes.forget(entry.process);
         String resource = entry.process.resource();
         if (entries.stream().noneMatch(each -> each.process.resource().equals(resource))) {
             results.remove(resource);
@@ -204,6 +210,7 @@ public final class ProcessMonitor implements AutoCloseable {
 
     private void begin(Entry entry) {
         entry.unsubscribe();
+        lookAlikes.forget(entry.process);
         set(entry, ProcessWatch.BEGUN);
         polls(entry).window(entry.process, entry.window);
     }
@@ -275,7 +282,8 @@ public final class ProcessMonitor implements AutoCloseable {
         var all = new ArrayList<Observation>();
         for (MonitoredProcess process : wanted) {
             Entry entry = entry(process);
-            all.add(Observation.of(process, entry == null ? List.of() : entry.find(table)));
+            List<ProcessEntry> found = entry == null ? List.of() : entry.find(table);
+            all.add(Observation.of(process, lookAlikes.removeFrom(process, found), found.size()));
         }
         return all;
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.linux.process.ControlGroup;
@@ -30,9 +31,14 @@ public record ServerSample(
         long startedAt,
         boolean suspended,
         boolean stopping) {
-    public static ServerSample of(MonitoredProcess monitored, ProcessTable table)
+    public static ServerSample of(
+            MonitoredProcess monitored, ProcessTable table, Predicate<ProcessEntry> isOwn)
             throws IOException {
-        List<ProcessEntry> found = ApplicationProcesses.of(monitored);
+        List<ProcessEntry> matching = ApplicationProcesses.of(monitored);
+        List<ProcessEntry> found =
+                monitored.service()
+                        ? matching
+                        : new LookAlikes(isOwn).removeFrom(monitored, matching);
         Set<Integer> ids = found.stream().map(ProcessEntry::id).collect(Collectors.toSet());
         List<ProcessEntry> main =
                 found.stream().filter(each -> !ids.contains(each.parent())).toList();

@@ -4,6 +4,7 @@
  * <ul>
  *   <li>{@link safekit.node.errd.ProcessMonitor}: what a module monitors, and what it means
  *   <li>{@link safekit.node.errd.ProcessFilter}: which processes an element or a command means
+ *   <li>{@link safekit.node.errd.LookAlikes}: which of those belong to other accounts
  *   <li>{@link safekit.node.errd.ModuleServices}: the services of a module, each a {@link
  *       safekit.node.errd.ResolvedService} with its systemd units
  *   <li>{@code Polls}: schedules the checks, each of which yields an {@code Observation}; {@code

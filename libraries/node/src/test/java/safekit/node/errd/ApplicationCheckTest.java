@@ -45,7 +45,7 @@ class ApplicationCheckTest {
     }
 
     private ApplicationCheck started(ModuleConfig config) {
-        var check = new ApplicationCheck("app", config, board, systemd.systemctl());
+        var check = new ApplicationCheck("app", config, board, systemd.systemctl(), _ -> false);
         check.expect("both"::equals, _ -> true);
         return check;
     }

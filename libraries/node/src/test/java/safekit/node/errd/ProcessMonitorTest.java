@@ -7,8 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,12 +20,15 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.config.xml.Source;
+import safekit.linux.process.ProcessEntry;
+import safekit.linux.process.ProcessTable;
 
 /** Watches real processes, which have names that no other process has. */
 class ProcessMonitorTest implements ProcessMonitor.Results {
@@ -38,6 +44,7 @@ class ProcessMonitorTest implements ProcessMonitor.Results {
     private final Map<String, String> resources = new ConcurrentHashMap<>();
     private final Map<String, Integer> failures = new ConcurrentHashMap<>();
     private final BlockingQueue<String> notes = new LinkedBlockingQueue<>();
+    private final Set<Long> own = ConcurrentHashMap.newKeySet();
     private Errd.Detection detection = Errd.Detection.POLL;
     @TempDir private Path directory;
 
@@ -84,6 +91,86 @@ class ProcessMonitorTest implements ProcessMonitor.Results {
         } finally {
             one.destroyForcibly();
         }
+    }
+
+    @Test
+    void a_process_of_another_account_hides_no_crash() throws Exception {
+        Process stranger = runAs(47201);
+        Process server = runAs(47202);
+        var all = new ArrayList<>(List.of(stranger, server));
+        own.add(server.pid());
+        try (var _ = monitor(process(name, "", "", 1))) {
+            becomes("up");
+            server.destroyForcibly().waitFor();
+            becomes("down");
+            assertThat(failures).containsEntry("proc." + name, 0);
+            all.add(runAs(47202)); // As an administrator would, by hand.
+            becomes("up");
+        } finally {
+            all.forEach(Process::destroyForcibly);
+        }
+    }
+
+    @Test
+    void any_account_counts_unless_the_module_has_started_enough_processes_itself()
+            throws Exception {
+        List<Process> all = List.of(runAs(47201), runAs(47202), runAs(0));
+        try {
+            var found = new ArrayList<ProcessEntry>();
+            for (Process each : all) {
+                found.add(Objects.requireNonNull(ProcessTable.byId(each.pid())));
+            }
+            var ofUser = new LookAlikes(found.get(1)::equals);
+            assertThat(ofUser.removeFrom(process(name, "", "", 2), found)).isEqualTo(found);
+            assertThat(ofUser.removeFrom(process(name, "", "", 1), found))
+                    .isEqualTo(found.subList(1, 3));
+            ofUser.forget(process(name, "", "", 1));
+            assertThat(ofUser.removeFrom(process(name, "", "", 1), found.subList(0, 1))).hasSize(1);
+
+            var ofRoot = new LookAlikes(found.get(2)::equals);
+            assertThat(ofRoot.removeFrom(process(name, "", "", 1), found)).isEqualTo(found);
+            assertThat(ofRoot.removeFrom(process(name, "", "67", 1), found))
+                    .containsOnly(found.get(2));
+        } finally {
+            all.forEach(Process::destroyForcibly);
+        }
+    }
+
+    @Test
+    void a_module_owns_the_units_of_its_services_and_agents() {
+        assertThat(
+                        Stream.of(
+                                        "postgresql@15-main.service",
+                                        "mariadb.service",
+                                        "safekit-ocf-db:ip.scope",
+                                        "safekit-ocf-db2:ip.scope",
+                                        "postgresql-exporter.service",
+                                        "user@1000.service",
+                                        "session-4.scope")
+                                .filter(
+                                        unit ->
+                                                LookAlikes.isUnitOf(
+                                                        "db",
+                                                        List.of("postgresql", "mariadb.service"),
+                                                        unit)))
+                .containsExactly(
+                        "postgresql@15-main.service", "mariadb.service", "safekit-ocf-db:ip.scope");
+    }
+
+    /** Returns when the process has its name. It ends with its input. */
+    private Process runAs(int uid) throws IOException {
+        Process process =
+                new ProcessBuilder(
+                                "setpriv",
+                                "--reuid=" + uid,
+                                "sh",
+                                "-c",
+                                "printf %s $0 >/proc/$$/comm; echo; read line",
+                                name,
+                                "67")
+                        .start();
+        assertThat(process.getInputStream().read()).isEqualTo('\n');
+        return process;
     }
 
     @Test
@@ -160,7 +247,8 @@ class ProcessMonitorTest implements ProcessMonitor.Results {
 
     private ProcessMonitor monitor(MonitoredProcess process) throws Exception {
         var errd = errd(CYCLE, process);
-        var monitor = new ProcessMonitor(errd, this, deciding);
+        var monitor =
+                new ProcessMonitor(errd, this, deciding, each -> own.contains((long) each.id()));
         deciding.submit(() -> monitor.show(name -> name.equals("both") ? 1 : 0)).get();
         return monitor;
     }

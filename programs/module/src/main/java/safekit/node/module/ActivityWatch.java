@@ -156,7 +156,7 @@ final class ActivityWatch implements AutoCloseable {
                 ProcessTable table = ProcessTable.read();
                 var found = new ArrayList<ServerSample>();
                 for (MonitoredProcess each : monitored) {
-                    found.add(ServerSample.of(each, table));
+                    found.add(ServerSample.of(each, table, parts.ownProcesses()));
                 }
                 deliver(() -> sampled(found));
                 if (scriptWorks()) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
@@ -22,7 +23,9 @@ import safekit.core.ha.maintenance.Observation;
 import safekit.core.ha.maxloop.LoopGate;
 import safekit.core.ha.script.Action;
 import safekit.core.ha.script.ScriptTable;
+import safekit.linux.process.ProcessEntry;
 import safekit.linux.process.Script;
+import safekit.node.errd.LookAlikes;
 import safekit.node.home.ModuleHome;
 import safekit.node.module.check.Checkers;
 import safekit.node.module.check.Programs;
@@ -32,6 +35,7 @@ import safekit.node.module.report.ResourceBoard;
 import safekit.node.order.ModuleStart;
 import safekit.node.probe.Probe;
 import safekit.node.problem.ProblemBoard;
+import safekit.node.script.ModuleGroup;
 import safekit.node.script.OrphanedScript;
 import safekit.node.script.Scripts;
 import safekit.node.setup.ModuleKey;
@@ -68,7 +72,7 @@ final class ModuleParts {
     private final ScriptWindows windows;
     private final TaskRunner tasks;
     private final ModuleLoop<?> loop;
-    private ModuleConfig config;
+    private volatile ModuleConfig config;
 
     /** Whether the script {@code update} has to run. */
     private boolean updateDue;
@@ -188,6 +192,11 @@ final class ModuleParts {
 
     ModuleConfig config() {
         return config;
+    }
+
+    /** Tests, on any thread, whether this module has started a process. */
+    Predicate<ProcessEntry> ownProcesses() {
+        return LookAlikes.startedBy(home.name(), ModuleGroup.of(home.name()), this::config);
     }
 
     /** The class of scripts, checkers and processes that is active while the application runs. */

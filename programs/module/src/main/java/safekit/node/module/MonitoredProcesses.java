@@ -48,11 +48,15 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     /** Monitors nothing before a class is active. */
     MonitoredProcesses(ModuleParts parts, ModuleConfig config) {
         this.parts = parts;
-        monitor = new ProcessMonitor(errd(config), this, parts::post);
+        monitor = new ProcessMonitor(errd(config), this, parts::post, parts.ownProcesses());
         monitor.setSystemdFirst(config.service().escalates());
         check =
                 new ApplicationCheck(
-                        parts.home().name(), config, parts.problems(), Systemctl.SYSTEM);
+                        parts.home().name(),
+                        config,
+                        parts.problems(),
+                        Systemctl.SYSTEM,
+                        parts.ownProcesses());
     }
 
     private static Errd errd(ModuleConfig config) {

@@ -57,7 +57,8 @@ final class SandboxChecks {
         this.config = config;
         this.scripts = scripts;
         application =
-                new ApplicationCheck(module.name(), config, new ProblemBoard(), Systemctl.SYSTEM);
+                new ApplicationCheck(
+                        module.name(), config, new ProblemBoard(), Systemctl.SYSTEM, _ -> false);
     }
 
     /** Call this after the start scripts. */
