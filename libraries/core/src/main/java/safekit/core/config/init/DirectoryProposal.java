@@ -53,9 +53,7 @@ public final class DirectoryProposal {
             Predicate<String> isBinary,
             Map<String, Text> known) {
         var proposal = new DirectoryProposal(foreignFiles, isBinary);
-        known.forEach(
-                (path, reason) ->
-                        (isInEtc(path) ? proposal.configuration : proposal.data).put(path, reason));
+        proposal.addKnown(known);
         for (ObservedService service : services) {
             service.paths().stream()
                     .filter(path -> path.evidence() != Evidence.ABOVE_OPEN_FILE)
@@ -67,6 +65,30 @@ public final class DirectoryProposal {
                         && services.stream()
                                 .allMatch(each -> ServiceAdvice.part(each.name()).isPresent());
         return proposal.result(services.stream().allMatch(ObservedService::running), allKnown);
+    }
+
+    /** An account may have chosen them, in the settings of its service. */
+    private void addKnown(Map<String, Text> known) {
+        known.forEach(
+                (path, reason) -> {
+                    if (DataFiles.isReplicableForServer(path, foreignFiles) && isOneAnswer(path)) {
+                        (isInEtc(path) ? configuration : data).put(path, reason);
+                    }
+                });
+        for (String path : known.keySet()) {
+            if (data.containsKey(path) || configuration.containsKey(path) || isInside(data, path)) {
+                continue;
+            }
+            if (isInEtc(path + "/")) {
+                notReplicated.put(path, phrase("init.configuration.local", printable(path)));
+            } else {
+                sharedData.put(path, phrase("init.data.refused", printable(path)));
+            }
+        }
+    }
+
+    private static String printable(String path) {
+        return path.replaceAll("\\p{Cc}", "?");
     }
 
     private void consider(ObservedService service, UsedPath used) {
@@ -162,9 +184,12 @@ public final class DirectoryProposal {
     }
 
     private boolean isExclusive(String directory) {
-        return DataFiles.isReplicable(directory, foreignFiles)
-                // The service chooses the name, which must not turn into other paths in an answer.
-                && directory.matches("[^\\p{Cc}%]+")
+        return DataFiles.isReplicable(directory, foreignFiles) && isOneAnswer(directory);
+    }
+
+    /** The service chooses the name, which must not turn into other paths in an answer. */
+    private static boolean isOneAnswer(String directory) {
+        return directory.matches("[^\\p{Cc}%]+")
                 && TypedAnswers.directories(directory).equals(List.of(directory));
     }
 
@@ -201,6 +226,6 @@ public final class DirectoryProposal {
                 .anyMatch(
                         each ->
                                 each instanceof Text.Phrase(String key, var _)
-                                        && key.equals("init.data.shared"));
+                                        && key.matches("init\\.data\\.(shared|refused)"));
     }
 }

@@ -58,7 +58,32 @@ public final class DataFiles {
                             + "|etc/([^/]+\\.d|alternatives|apparmor|apt|cron[^/]*|dbus-1|default|dhcp"
                             + "|network|NetworkManager|pki|security|selinux|ssh|ssl|sysconfig|udev|xdg))/");
 
+    /** Shared or not, these hold the files of the servers whose templates name them. */
+    private static final Pattern OF_SERVERS =
+            Pattern.compile("/var/(www|mail|spool/mail|lib/samba)|/etc/(php-fpm|my\\.cnf)\\.d");
+
+    /** Administrators give these to a file or mail server as a whole. */
+    private static final Pattern VOLUME = Pattern.compile("/(home/[^/]+|media|mnt|srv)");
+
     private DataFiles() {}
+
+    /**
+     * Like {@link #isReplicable}, for a directory that a server's settings name. Words such as log
+     * or tmp in its path mean nothing then: it may hold transaction logs, or be a share.
+     */
+    public static boolean isReplicableForServer(String directory, List<String> others) {
+        String file = directory + "/file";
+        return OF_SERVERS.matcher(directory).matches()
+                || (directory.length() > 1
+                        && !TEMPORARY.matcher(file).find()
+                        && !SYSTEM.matcher(file).find()
+                        && !MACHINE.matcher(directory + "/").lookingAt()
+                        && (!SHARED.matcher(directory).matches()
+                                || VOLUME.matcher(directory).matches())
+                        && (!UsedFiles.belongsToNode(directory)
+                                || directory.matches("/var/(db|log)/.+"))
+                        && others.stream().noneMatch(other -> Paths.contains(directory, other)));
+    }
 
     /**
      * Whether the directory can belong to one application, and contains none of the other paths.

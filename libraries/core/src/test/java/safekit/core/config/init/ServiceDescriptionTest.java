@@ -68,6 +68,58 @@ class ServiceDescriptionTest {
                 .containsExactly("tcp.web_80");
     }
 
+    private static Proposal proposalWith(String directory) {
+        var known =
+                new ServiceDescription(
+                                "redis", "redis", List.of("DATA=/srv/own", "DATA=" + directory))
+                        .directories();
+        var service = new ObservedService("redis", true, "redis", false, List.of(), List.of());
+        return DirectoryProposal.of(
+                List.of(service),
+                List.of("/var/lib/mysql/ibdata1", "/var/lib/samba/wins.tdb"),
+                _ -> false,
+                known);
+    }
+
+    @Test
+    void the_directories_of_a_template_are_checked_too() {
+        for (String each :
+                List.of(
+                        "/etc",
+                        "/etc/ssh",
+                        "/etc/cron.d",
+                        "/etc/wireguard",
+                        "/etc/systemd/system")) {
+            assertThat(proposalWith(each).values()).as(each).containsExactly("/srv/own");
+        }
+        for (String each :
+                List.of(
+                        "/",
+                        "/home",
+                        "/root",
+                        "/root/.ssh",
+                        "/usr/bin",
+                        "/var/lib/mysql",
+                        "/var/spool/cron",
+                        "/srv/a, /etc/ssh")) {
+            assertThat(proposalWith(each).candidates()).as(each).containsOnlyKeys("/srv/own");
+            assertThat(proposalWith(each).values()).as(each).isEmpty();
+            assertThat(DirectoryProposal.missesData(proposalWith(each))).as(each).isTrue();
+        }
+        for (String each :
+                List.of(
+                        "/var/mail",
+                        "/var/www",
+                        "/var/lib/samba",
+                        "/var/log/mysql",
+                        "/home/vmail",
+                        "/data/tmp",
+                        "/srv/my share",
+                        "/etc/my.cnf.d")) {
+            assertThat(proposalWith(each).values()).as(each).containsExactly("/srv/own", each);
+        }
+    }
+
     @Test
     void only_a_service_with_a_template_may_have_no_data() {
         var known =

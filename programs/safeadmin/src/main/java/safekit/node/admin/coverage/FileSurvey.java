@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,11 +28,17 @@ import safekit.core.config.module.replication.Paths;
 import safekit.core.replication.coverage.StandbyDifferences;
 import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.file.FileTree;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.mount.MountTable;
+import safekit.node.admin.platform.module.PathAccount;
 
 /**
  * Finds the files that an application uses. It starts from its services, and follows symbolic links
  * and the paths in its settings.
+ *
+ * <p>An account that can change those must not make root copy or replicate what it likes. A path is
+ * <em>withheld</em> if the account that has named it cannot read it, or if its link leads to
+ * something that is not its own.
  */
 public final class FileSurvey {
     private static final int MAX_VISITED = 60_000;
@@ -51,8 +59,19 @@ public final class FileSurvey {
     private final List<String> covered;
     private final List<String> ignored;
     private final MountTable mounts = MountTable.read();
-    private final Deque<String> open = new ArrayDeque<>();
-    private final Set<String> seen = new HashSet<>();
+
+    /** What root has named comes first, so that it is followed without an account's limits. */
+    private final Queue<NamedPath> open =
+            new PriorityQueue<>(
+                    Comparator.comparing(NamedPath::withheld)
+                            .thenComparingInt(each -> each.accounts().size())
+                            .thenComparing(NamedPath::path));
+
+    private final Set<NamedPath> seen = new HashSet<>();
+    private final Set<String> followed = new HashSet<>();
+    private final Set<String> accepted = new HashSet<>();
+    private final Set<String> closedDirectories = new TreeSet<>();
+    private final Map<PathAccount, Set<Integer>> groups = new HashMap<>();
     private final Set<String> named = new LinkedHashSet<>();
     private final Set<String> files = new LinkedHashSet<>();
     private final Set<String> directories = new TreeSet<>();
@@ -62,9 +81,13 @@ public final class FileSurvey {
      * @param compared the custom files, and the names of the packages of the others
      * @param custom the files that no package has supplied like this
      * @param directoryOwners the user of each directory near the top of the unreplicated ones
+     * @param withheld some of the custom files, and directories that were not entered
      */
     public record Result(
-            List<String> compared, List<String> custom, Map<String, String> directoryOwners) {}
+            List<String> compared,
+            List<String> custom,
+            Map<String, String> directoryOwners,
+            Set<String> withheld) {}
 
     /**
      * @param covered directories that are equal on both nodes, but may refer to others
@@ -76,39 +99,69 @@ public final class FileSurvey {
     }
 
     public void add(List<String> services, Collection<String> paths) throws IOException {
-        addJobs(
+        for (NamedPath each :
                 ServiceFiles.of(
-                        services.stream().filter(each -> each.endsWith(".timer")).toList()));
+                        services.stream().filter(each -> each.endsWith(".timer")).toList())) {
+            addJob(each);
+        }
         open.addAll(
                 ServiceFiles.of(
                         services.stream().filter(each -> !each.endsWith(".timer")).toList()));
-        open.addAll(paths);
+        paths.forEach(each -> open.add(NamedPath.byRoot(each)));
         while (!open.isEmpty()) {
-            String path = open.remove();
+            NamedPath next = open.remove();
             try {
-                if (seen.add(path) && isLocal(path)) {
-                    follow(Path.of(path));
+                if (seen.add(next) && !followed.contains(next.path()) && isLocal(next.path())) {
+                    follow(next);
                 }
-            } catch (FileSystemException absent) {
-                // Settings name many paths that do not exist, and the application deletes files.
+            } catch (FileSystemException | PinnedPath.UntrustedLink absent) {
+                // Settings name many paths that do not exist, and the application replaces files.
             }
         }
     }
 
     /**
-     * Adds the programs and settings among these paths. What else a job names may be the target of
-     * a backup.
+     * Adds the programs and settings among the paths in a crontab. What else a job names may be the
+     * target of a backup.
      */
-    public void addJobs(Collection<String> paths) throws IOException {
+    public void addJobs(String crontab, Collection<String> paths) throws IOException {
+        List<PathAccount> account =
+                PathAccount.of(PathAccount.resolve(Path.of(crontab)).path()).stream().toList();
         for (String each : paths) {
-            Path file = Path.of(each);
-            if (isLocal(each)
-                    && Files.isRegularFile(file)
-                    && (Files.isExecutable(file)
-                            || each.matches("/etc/.*|.*\\.(sh|php|py|pl|rb|js|jar)"))) {
-                files.add(file.toRealPath().toString());
+            addJob(NamedPath.byRoot(each).chosenBy(account));
+        }
+    }
+
+    private void addJob(NamedPath job) throws IOException {
+        Path file = Path.of(job.path());
+        if (isLocal(job.path())
+                && Files.isRegularFile(file)
+                && (Files.isExecutable(file)
+                        || job.path().matches("/etc/.*|.*\\.(sh|php|py|pl|rb|js|jar)"))) {
+            boolean _ = addFile(job.leadingTo(PathAccount.resolve(file)));
+        }
+    }
+
+    /** Returns whether those who have named it can read it. */
+    private boolean addFile(NamedPath file) throws IOException {
+        boolean readable = isReadable(file);
+        files.add(file.path());
+        if (readable && !file.withheld()) {
+            accepted.add(file.path());
+        }
+        return readable;
+    }
+
+    private boolean isReadable(NamedPath file) throws IOException {
+        for (PathAccount account : file.accounts()) {
+            if (!groups.containsKey(account)) {
+                groups.put(account, account.groups());
+            }
+            if (!account.mayRead(Path.of(file.path()), groups.getOrDefault(account, Set.of()))) {
+                return false;
             }
         }
+        return true;
     }
 
     /** Those that the application uses as a whole. */
@@ -128,29 +181,49 @@ public final class FileSurvey {
         return trees.stream().anyMatch(each -> Paths.contains(each, path));
     }
 
-    private void follow(Path path) throws IOException {
-        String real = path.toRealPath().toString();
-        if (!real.equals(path.toString())) {
-            open.add(real);
+    private void follow(NamedPath next) throws IOException {
+        Path path = Path.of(next.path());
+        NamedPath target = next.leadingTo(PathAccount.resolve(path));
+        String real = target.path();
+        if (!real.equals(next.path())) {
+            open.add(target);
             if (Files.isSymbolicLink(path) && !UsedFiles.belongsToNode(real)) {
-                files.add(
-                        FileTree.parent(path).toRealPath().resolve(path.getFileName()).toString());
+                NamedPath parent = next.leadingTo(PathAccount.resolve(FileTree.parent(path)));
+                boolean _ =
+                        addFile(
+                                parent.leadingTo(
+                                        Path.of(parent.path())
+                                                .resolve(path.getFileName())
+                                                .toString()));
             }
         } else if (Files.isRegularFile(path) && UsedFiles.isCompared(real)) {
             named.add(real);
-            files.add(real);
-            open.addAll(UsedFiles.companions(real));
-            readSettings(path, real.matches("/(opt|srv|usr/local)/.*"));
+            if (addFile(next)) {
+                begin(next);
+                readSettings(next, real.matches("/(opt|srv|usr/local)/.*"));
+            }
         } else if (Files.isDirectory(path)
                 && (covered.contains(real) || UsedFiles.isOfApplication(real))) {
-            directories.add(real);
-            open.addAll(UsedFiles.companions(real));
-            walk(path);
+            if (!isReadable(next)) {
+                closedDirectories.add(real);
+                return;
+            }
+            begin(next);
+            if (!next.withheld()) {
+                directories.add(real);
+            }
+            walk(next);
         }
     }
 
+    private void begin(NamedPath next) {
+        followed.add(next.path());
+        UsedFiles.companions(next.path()).forEach(each -> open.add(next.leadingTo(each)));
+    }
+
     /** Breadth first, so that a limit cuts off the least telling files. */
-    private void walk(Path top) throws IOException {
+    private void walk(NamedPath tree) throws IOException {
+        Path top = Path.of(tree.path());
         boolean isEtc = top.startsWith("/etc");
         boolean isCovered = isIn(covered, top.toString());
         int left = isCovered && !isEtc ? MAX_ENTRIES_PER_REPLICATED_TREE : MAX_ENTRIES_PER_TREE;
@@ -159,7 +232,7 @@ public final class FileSurvey {
             Path path = queue.remove();
             boolean isNear = isEtc || depth(top, path) <= SHALLOW;
             if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-                visit(path, isNear);
+                visit(tree.leadingTo(path.toString()), isNear);
                 continue;
             }
             // Debian's servers read only those of the available settings that are enabled by a
@@ -168,7 +241,11 @@ public final class FileSurvey {
             if (name.endsWith("-available") || !isLocal(name) || (!isNear && isIn(covered, name))) {
                 continue;
             }
-            if (isNear && !isCovered && !isEtc) {
+            if (!isReadable(tree.leadingTo(name))) {
+                closedDirectories.add(name);
+                continue;
+            }
+            if (isNear && !isCovered && !isEtc && !tree.withheld()) {
                 directoryOwners.put(name, Files.getOwner(path).getName());
             }
             try (Stream<Path> entries = Files.list(path)) {
@@ -185,11 +262,14 @@ public final class FileSurvey {
                 .count();
     }
 
-    private void visit(Path file, boolean isNear) throws IOException {
-        files.add(file.toString());
-        if (isNear && Files.isSymbolicLink(file)) {
-            open.add(file.toString());
-        } else if (isNear && Files.isRegularFile(file) && UsedFiles.isCompared(file.toString())) {
+    private void visit(NamedPath file, boolean isNear) throws IOException {
+        Path path = Path.of(file.path());
+        if (!addFile(file) || !isNear) {
+            return;
+        }
+        if (Files.isSymbolicLink(path)) {
+            open.add(file);
+        } else if (Files.isRegularFile(path) && UsedFiles.isCompared(file.path())) {
             readSettings(file, false);
         }
     }
@@ -197,12 +277,15 @@ public final class FileSurvey {
     /**
      * @param mayBeScript whether it is read whatever its name, as a start script must be
      */
-    private void readSettings(Path file, boolean mayBeScript) throws IOException {
-        boolean isSettings = UsedFiles.holdsSettings(file.toString());
+    private void readSettings(NamedPath settings, boolean mayBeScript) throws IOException {
+        Path file = Path.of(settings.path());
+        boolean isSettings = UsedFiles.holdsSettings(settings.path());
         if ((isSettings || mayBeScript) && Files.size(file) <= MAX_SETTINGS_BYTES) {
-            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            String text =
+                    new String(PinnedPath.read(file, MAX_SETTINGS_BYTES), StandardCharsets.UTF_8);
             if (text.indexOf(0) < 0 && (isSettings || text.startsWith("#!"))) {
-                open.addAll(UsedFiles.pathsIn(text));
+                NamedPath source = settings.chosenBy(PathAccount.of(file).stream().toList());
+                UsedFiles.pathsIn(text).forEach(each -> open.add(source.leadingTo(each)));
             }
         }
     }
@@ -226,14 +309,20 @@ public final class FileSurvey {
                         && UsedFiles.isCompared(file)) {
                     custom.add(file);
                 }
-            } else if ((named.contains(file) || directories.contains(new File(file).getParent()))
+            } else if ((named.contains(file) || followed.contains(new File(file).getParent()))
                     && !UsedFiles.isSharedLibrary(file)) {
                 packages.add(owner.name());
             }
         }
+        var withheld = new TreeSet<String>();
+        custom.stream().filter(each -> !accepted.contains(each)).forEach(withheld::add);
+        closedDirectories.stream()
+                .filter(each -> !isIn(covered, each) && !directories.contains(each))
+                .forEach(withheld::add);
         return new Result(
                 Stream.concat(custom.stream(), packages.stream()).toList(),
                 custom,
-                directoryOwners);
+                directoryOwners,
+                withheld);
     }
 }

@@ -8,12 +8,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import safekit.core.config.init.ObservedService;
 import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.process.ControlGroup;
+import safekit.linux.process.ProcessTable;
 import safekit.node.admin.platform.module.OptionalFiles;
+import safekit.node.admin.platform.module.PathAccount;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;
@@ -27,7 +28,7 @@ final class ServiceFiles {
 
     private ServiceFiles() {}
 
-    static Set<String> of(List<String> services) throws IOException {
+    static List<NamedPath> of(List<String> services) throws IOException {
         var paths = new LinkedHashSet<String>();
         var units = new ArrayList<String>();
         for (ResolvedService service : ModuleServices.resolve(services)) {
@@ -64,6 +65,7 @@ final class ServiceFiles {
                                                     units.stream())
                                             .toList())));
         }
+        var named = new ArrayList<>(paths.stream().map(NamedPath::byRoot).toList());
         ControlGroup.members()
                 .forEach(
                         (group, pids) -> {
@@ -71,14 +73,22 @@ final class ServiceFiles {
                                 pids.stream()
                                         .sorted()
                                         .limit(PROCESSES_PER_GROUP)
-                                        .forEach(
-                                                pid ->
-                                                        paths.addAll(
-                                                                ofProcess(
-                                                                        Path.of("/proc/" + pid))));
+                                        .forEach(pid -> named.addAll(chosenByProcess(pid)));
                             }
                         });
-        return paths;
+        return named;
+    }
+
+    /** A process can put any path into its command line. */
+    private static List<NamedPath> chosenByProcess(long pid) {
+        Integer uid = ProcessTable.user(pid).orElse(null);
+        if (uid == null) {
+            return List.of();
+        }
+        List<PathAccount> account = PathAccount.ofUser(uid).stream().toList();
+        return ofProcess(Path.of("/proc/" + pid)).stream()
+                .map(each -> NamedPath.byRoot(each).chosenBy(account))
+                .toList();
     }
 
     private static List<String> ofProcess(Path process) {

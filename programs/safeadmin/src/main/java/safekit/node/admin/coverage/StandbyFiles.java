@@ -2,8 +2,8 @@ package safekit.node.admin.coverage;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -23,11 +23,13 @@ import safekit.core.config.module.replication.Paths;
 import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.process.Program;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.module.EditableFiles;
 import safekit.node.admin.platform.module.FreedDirectories;
+import safekit.node.admin.platform.module.PathAccount;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.disk.PrivateFile;
@@ -106,20 +108,23 @@ public record StandbyFiles(DaemonContext context) {
         return digests;
     }
 
-    private static String digest(Path file) throws IOException {
+    private static String digest(Path named) throws IOException {
         try {
-            if (Files.isSymbolicLink(file)) {
-                return "link to " + Files.readSymbolicLink(file);
-            }
-            if (!Files.isRegularFile(file)) {
+            if (named.getNameCount() == 0) {
                 return ABSENT;
             }
-            try (InputStream in = Files.newInputStream(file)) {
-                return Files.size(file)
-                        + " "
-                        + EditableFiles.signature(in.readNBytes(HASHED_BYTES));
+            PathAccount.Target parent = PathAccount.resolve(FileTree.parent(named));
+            Path file = parent.path().resolve(named.getFileName());
+            if (parent.isTrusted() && Files.isSymbolicLink(file)) {
+                return "link to " + Files.readSymbolicLink(file);
             }
-        } catch (NoSuchFileException deleted) {
+            if (!parent.isTrusted() || !Files.isRegularFile(file)) {
+                return ABSENT;
+            }
+            return Files.size(file)
+                    + " "
+                    + EditableFiles.signature(PinnedPath.read(file, HASHED_BYTES));
+        } catch (FileSystemException | PinnedPath.UntrustedLink replaced) {
             return ABSENT;
         }
     }
@@ -154,13 +159,19 @@ public record StandbyFiles(DaemonContext context) {
     }
 
     private String copyable(Path file) throws IOException, CommandFailed {
-        if (!file.isAbsolute() || digest(file).equals(ABSENT)) {
+        if (!file.isAbsolute() || !(Files.isSymbolicLink(file) || Files.isRegularFile(file))) {
             throw new CommandFailed(
                             Code.NOT_FOUND,
                             "'%s' is not the absolute path of a file on this node".formatted(file))
                     .advise("for a directory, use %s", "safekit module add-directory");
         }
-        String real = FileTree.parent(file).toRealPath().resolve(file.getFileName()).toString();
+        PathAccount.Target parent = PathAccount.resolve(FileTree.parent(file));
+        String real = parent.path().resolve(file.getFileName()).toString();
+        if (!parent.isTrusted()) {
+            throw CommandFailed.invalid(file + " cannot be copied")
+                    .because("it is behind a link that another account than root can change")
+                    .advise("if you mean %s, name that path", real);
+        }
         if (UsedFiles.belongsToNode(real)
                 || covered(context).stream().anyMatch(each -> Paths.contains(each, real))) {
             throw CommandFailed.invalid(real + " cannot be copied")
@@ -219,6 +230,11 @@ public record StandbyFiles(DaemonContext context) {
             throws IOException, CommandFailed {
         if (entries.isEmpty()) {
             return List.of();
+        }
+        // Other accounts choose names, and each line is an order for the script.
+        if (entries.stream().anyMatch(each -> each.contains("\n"))) {
+            throw CommandFailed.invalid("the files cannot be copied")
+                    .because("one of their paths contains a line break");
         }
         Path archive = Files.createTempFile(context.home().var(), "copy", ".tar.gz");
         try (InputStream in = Files.newInputStream(archive)) {

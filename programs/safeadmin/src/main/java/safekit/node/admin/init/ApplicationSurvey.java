@@ -37,6 +37,8 @@ import safekit.node.admin.platform.DaemonContext;
  * that.
  */
 final class ApplicationSurvey {
+    private static final int MAX_WITHHELD_REPORTED = 5;
+
     private final DaemonContext context;
     private final List<ObservedService> services;
     private final List<ServiceDescription> templates;
@@ -46,6 +48,7 @@ final class ApplicationSurvey {
     private final Map<String, String> crontabs = new TreeMap<>();
     private final List<String> timers = new ArrayList<>();
     private StandbyDifferences differences = StandbyDifferences.NONE;
+    private List<String> withheld = List.of();
 
     /**
      * @param foreignFiles the data files that other services have open
@@ -96,10 +99,14 @@ final class ApplicationSurvey {
                 .filter(each -> !units.contains(each))
                 .forEach(timers::add);
         survey.add(timers, List.of());
-        survey.addJobs(guardCronJobs(jobs));
+        guardCronJobs(jobs, survey);
         FileSurvey.Result used = survey.result();
         List<String> differing = peer == null ? null : differing(peer, used.compared());
-        differences = StandbyDifferences.of(differing == null ? used.custom() : differing, others);
+        List<String> needed = differing == null ? used.custom() : differing;
+        differences =
+                StandbyDifferences.of(
+                        needed.stream().filter(each -> !used.withheld().contains(each)).toList(),
+                        others);
         differences
                 .directories()
                 .forEach(
@@ -110,6 +117,15 @@ final class ApplicationSurvey {
                                                 ? phrase("init.data.custom", path, file)
                                                 : phrase("init.data.differs", path, file)));
         addWritable(used.directoryOwners(), proposed, others);
+        withheld =
+                used.withheld().stream()
+                        .filter(each -> needed.contains(each) || !used.custom().contains(each))
+                        .filter(
+                                each ->
+                                        known.keySet().stream()
+                                                .noneMatch(tree -> Paths.contains(tree, each)))
+                        .limit(MAX_WITHHELD_REPORTED)
+                        .toList();
     }
 
     /** An upload directory that is still empty is equal on both nodes. */
@@ -141,10 +157,10 @@ final class ApplicationSurvey {
         }
     }
 
-    /** Returns the files that the jobs name, but not those to which they write. */
-    private List<String> guardCronJobs(ScheduledJobs jobs) throws IOException {
+    /** Adds the files that the jobs name to the survey, but not those to which they write. */
+    private void guardCronJobs(ScheduledJobs jobs, FileSurvey survey) throws IOException {
         if (services.isEmpty()) {
-            return List.of();
+            return;
         }
         String service =
                 services.stream()
@@ -170,13 +186,22 @@ final class ApplicationSurvey {
             throw new IOException(
                     "their cron jobs need D-Bus to find the primary: install the package dbus on both nodes");
         }
-        return crontabs.values().stream()
-                .flatMap(String::lines)
-                .filter(line -> line.contains(ScheduledJobs.guard(service)))
-                .flatMap(
-                        line ->
-                                UsedFiles.pathsIn(line.replaceFirst("^[^;]*; ([^>]*).*", "$1"))
-                                        .stream())
+        for (var crontab : crontabs.entrySet()) {
+            survey.addJobs(
+                    crontab.getKey(),
+                    crontab.getValue()
+                            .lines()
+                            .filter(line -> line.contains(ScheduledJobs.guard(service)))
+                            .map(line -> line.replaceFirst("^[^;]*; ([^>]*).*", "$1"))
+                            .flatMap(command -> UsedFiles.pathsIn(command).stream())
+                            .toList());
+        }
+    }
+
+    /** Names what differs, but is left to the administrator because an account has chosen it. */
+    List<Text> warnings() {
+        return withheld.stream()
+                .<Text>map(each -> phrase("init.data.withheld", each.replaceAll("\\p{Cc}", "?")))
                 .toList();
     }
 

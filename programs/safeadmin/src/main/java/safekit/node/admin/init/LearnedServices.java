@@ -115,6 +115,7 @@ public record LearnedServices(
         application.run(List.copyOf(units), peer);
         Proposal directories = application.directories();
         reasons.addAll(directories.reasons());
+        reasons.addAll(application.warnings());
         return new LearnedServices(
                 List.copyOf(units),
                 new Proposal(directories.values(), reasons, directories.candidates()),

@@ -28,6 +28,7 @@ import safekit.linux.mount.MountTable;
 import safekit.linux.process.ControlGroup;
 import safekit.linux.process.Program;
 import safekit.linux.watch.ProcessFiles;
+import safekit.node.admin.platform.module.PathAccount;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;
 import safekit.node.errd.SystemdUnit;
@@ -297,16 +298,18 @@ final class ServiceInspector {
                 .filter(word -> word.startsWith("/"));
     }
 
-    /** Empty unless the path is a file or directory. */
+    /** Empty unless it is a file or directory, and each account's link leads to its own files. */
     private static List<UsedPath> resolve(Path path, Evidence evidence) throws IOException {
         boolean isDirectory = Files.isDirectory(path);
         if (!isDirectory && !Files.isRegularFile(path)) {
             return List.of();
         }
         try {
-            String owner = Files.getOwner(path).getName();
-            return List.of(
-                    new UsedPath(path.toRealPath().toString(), evidence, isDirectory, owner));
+            PathAccount.Target target = PathAccount.resolve(path);
+            String owner = Files.getOwner(target.path()).getName();
+            return target.isTrusted()
+                    ? List.of(new UsedPath(target.path().toString(), evidence, isDirectory, owner))
+                    : List.of();
         } catch (NoSuchFileException deleted) {
             return List.of();
         }

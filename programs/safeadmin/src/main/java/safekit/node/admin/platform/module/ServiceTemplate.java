@@ -22,19 +22,35 @@ public record ServiceTemplate(Home home, String name, String service) {
         return ServiceAdvice.part(service).map(name -> new ServiceTemplate(home, name, service));
     }
 
-    /** Its directories have their real paths, or are empty values if they do not exist. */
+    /**
+     * Its directories have their real paths. They are empty values if they do not exist, or if an
+     * account's link leads to one that is not its own.
+     */
     public ServiceDescription describe() throws IOException {
         var lines = new ArrayList<String>();
         for (String line : run(script("describe"))) {
             String[] pair = line.split("=", 2);
             if (line.matches("(DATA|CONFIGURATION)=.*")) {
-                boolean exists = pair[1].startsWith("/") && Files.isDirectory(Path.of(pair[1]));
-                lines.add(pair[0] + "=" + (exists ? Path.of(pair[1]).toRealPath() : ""));
+                lines.addAll(directory(pair[0], pair[1]));
             } else {
                 lines.add(line);
             }
         }
         return new ServiceDescription(service, name, lines);
+    }
+
+    private static List<String> directory(String key, String path) throws IOException {
+        if (!path.startsWith("/") || !Files.isDirectory(Path.of(path))) {
+            return List.of(key + "=");
+        }
+        PathAccount.Target target = PathAccount.resolve(Path.of(path));
+        if (target.isTrusted()) {
+            return List.of(key + "=" + target.path());
+        }
+        String note =
+                "NOTE=Warning: %s is not proposed, because another account than root has linked %s to it, and does not own it. If it holds the application's data, add it yourself."
+                        .formatted(target.path(), path);
+        return List.of(key + "=", note.replaceAll("\\p{Cc}", "?"));
     }
 
     /** Makes the service's settings fit both nodes, and returns what it has changed. */
