@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2016
+# shellcheck shell=bash disable=SC2016,SC2154
 mqtt() { "mosquitto_$1" -u mqtt -P secret -q 1 -t numbers "${@:2}"; }
 start_mosquitto() {
     mosquitto -c /etc/mosquitto/mosquitto.conf &
@@ -84,4 +84,24 @@ END
     touch /run/outage
     refuses 'start of the agent route failed' timeout 120 "$SAFEBIN/ocf" start
     ((SECONDS >= 60)) || fail "the node has given up after $SECONDS s"
+}
+
+# RabbitMQ 4.2 keeps its members in Khepri.
+test_rabbitmq_refuses_a_member_of_a_cluster() {
+    use_template rabbitmq UNIT=rabbitmq-server PATH="$PATH:/usr/rabbitmq-4/bin"
+    mkdir /usr/rabbitmq-4
+    mount --bind "$here/../../target/rabbitmq-4" /usr/rabbitmq-4
+    id rabbitmq || useradd --system --user-group --home-dir /var/lib/rabbitmq rabbitmq
+    install -d -o rabbitmq /var/lib/rabbitmq
+    echo '127.0.0.1 node1 localhost' >/etc/hosts
+    broker() { # name, port
+        runuser -u rabbitmq -- env -C / "RABBITMQ_"{"NODENAME=$1@node1","NODE_PORT=$2",{MNESIA,LOG}_BASE=/var/lib/rabbitmq} \
+            rabbitmq-server &
+        await grep -s 'Server startup complete' "/var/lib/rabbitmq/$1@node1.log"
+    }
+    broker rabbit 5672
+    prints 'DATA=/var/lib/rabbitmq.*will be rabbit@node1' ./setup describe
+    broker second 5673
+    runuser -u rabbitmq -- env -C / rabbitmqctl -n second@node1 join_cluster rabbit@node1
+    refuses 'one of 2 nodes' ./setup describe
 }
