@@ -44,8 +44,9 @@ public final class FullVolumes {
                 volume.code() == ProblemCode.VOLUME_FULL
                         || (volume.code() == ProblemCode.IMAGE_NEARLY_FULL
                                 && volume.parameters().containsKey(EXHAUSTED));
+        // Each retry is reported as a start, which quotes the errors of the previous one.
         return full
-                && canCause(failure)
+                && (canCause(failure) || failure.code() == ProblemCode.APPLICATION_STARTING)
                 && volume.module().equals(failure.module())
                 && volume.node().equals(failure.node());
     }
@@ -61,7 +62,11 @@ public final class FullVolumes {
         return all.stream()
                 .map(
                         volume ->
-                                all.stream().anyMatch(each -> explains(volume, each))
+                                all.stream()
+                                                .anyMatch(
+                                                        each ->
+                                                                canCause(each)
+                                                                        && explains(volume, each))
                                         ? volume.with("consequence", consequence)
                                         : volume)
                 .toList();

@@ -15,6 +15,7 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.Condition.Copy;
+import safekit.core.ha.recovery.Diagnosis;
 import safekit.core.ha.recovery.Failure;
 import safekit.core.ha.recovery.Incident;
 import safekit.core.replication.volume.ImageProblems;
@@ -98,6 +99,15 @@ class FullVolumesTest {
             assertThat(ModuleSummary.of(verdict).getFirst().text())
                     .endsWith("/srv/db on node1 is full");
         }
+    }
+
+    @Test
+    void a_full_volume_also_comes_first_during_a_retry() {
+        Problem down = ApplicationProblems.checkerDown("db", "tcp.db", Text.empty());
+        Problem starting =
+                RecoveryProblems.diagnosed(down, Text.empty(), Diagnosis.STARTING, Mode.MIRROR);
+        assertThat(first(paired(starting, FAILED_START, full("node1"))).code())
+                .isEqualTo("VOLUME_FULL");
     }
 
     @Test
