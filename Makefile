@@ -84,7 +84,9 @@ lint-scripts:
 	$(NPM_RUN) lint
 	tests/ansible/lint
 	for directory in packaging/mkdocs tests/runner; do (cd $$directory && flake8 . && mypy .) || exit; done
+	cd tests/runner && flake8 ../shell-rules && mypy ../shell-rules
 	tests/shellcheck
+	tests/shell-rules
 	tests/bench/charts --check
 
 check: formatted lint
