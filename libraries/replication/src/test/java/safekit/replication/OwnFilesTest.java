@@ -17,6 +17,7 @@ import safekit.core.protocol.bytes.Bytes;
 import safekit.core.replication.quarantine.ManifestLine;
 import safekit.core.replication.quarantine.QuarantineReason;
 import safekit.linux.file.LowerTree;
+import safekit.linux.file.PinnedPath;
 import safekit.replication.quarantine.QuarantineRequest;
 import safekit.replication.quarantine.Quarantines;
 import safekit.replication.quarantine.Restorer;
@@ -62,7 +63,10 @@ class OwnFilesTest {
         save(() -> false);
 
         Path to = Files.createDirectory(base.resolve("restored"));
-        new Restorer(all, all.ids().getFirst(), to, line -> assertThat(line).isEmpty()).restore();
+        try (PinnedPath pinned = PinnedPath.open(to)) {
+            new Restorer(all, all.ids().getFirst(), pinned, line -> assertThat(line).isEmpty())
+                    .restore();
+        }
         var diff = new ProcessBuilder("diff", "-r", "--no-dereference", "" + data, to + "/db");
         assertThat(diff.inheritIO().start().waitFor()).isZero();
         assertThat(all.complete(all.ids().getFirst())).isTrue();

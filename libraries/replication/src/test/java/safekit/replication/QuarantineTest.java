@@ -37,6 +37,7 @@ import safekit.core.replication.Operation;
 import safekit.core.replication.quarantine.Manifest;
 import safekit.core.replication.quarantine.ManifestLine;
 import safekit.linux.file.LowerTree;
+import safekit.linux.file.PinnedPath;
 import safekit.replication.quarantine.QuarantineRequest;
 import safekit.replication.quarantine.Quarantines;
 import safekit.replication.quarantine.Restorer;
@@ -381,8 +382,11 @@ class QuarantineTest {
     private static Path restored(Pair pair) throws IOException {
         Quarantines all = quarantines(pair);
         Path to = Files.createDirectory(pair.base.resolve("restored"));
-        for (String id : all.ids()) {
-            new Restorer(all, id, to, line -> assertThat(line).doesNotContain("only")).restore();
+        try (PinnedPath pinned = PinnedPath.open(to)) {
+            for (String id : all.ids()) {
+                new Restorer(all, id, pinned, line -> assertThat(line).doesNotContain("only"))
+                        .restore();
+            }
         }
         return to.resolve("first");
     }

@@ -3,6 +3,7 @@ package safekit.linux.file;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -31,6 +32,9 @@ import safekit.linux.sys.Scratch;
 public final class PinnedPath implements AutoCloseable {
     private static final int PRIVATE_DIRECTORY = 0700;
     private static final int PRIVATE_FILE = 0600;
+
+    /** Deleting takes a descriptor and stack space for each level. */
+    private static final int MAX_DEPTH = 512;
 
     private final int descriptor;
     private final Path realPath;
@@ -148,7 +152,10 @@ public final class PinnedPath implements AutoCloseable {
         try {
             // Between the two calls, a writer of this directory can put another one in its place.
             if (hasOtherWriter() && !(made.isPrivate() && made.names().isEmpty())) {
-                throw new IOException(made + " is not the private directory that was just created");
+                deleteIfEmpty(name);
+                throw new IOException(
+                        made
+                                + " is not private: its volume ignores owners and modes, or another account has replaced it");
             }
             return made;
         } catch (IOException e) {
@@ -157,12 +164,17 @@ public final class PinnedPath implements AutoCloseable {
         }
     }
 
-    /** Creates a new file in this directory, which only root can read, and opens it for writing. */
-    public OutputStream createPrivateFile(String name) throws IOException {
+    /** Creates a new, empty file in this directory, which only root can read. */
+    public PinnedPath createFile(String name) throws IOException {
         Path entry = entry(name);
         int flags = OpenFlags.CREATE | OpenFlags.EXCLUSIVE | OpenFlags.CLOSE_ON_EXEC;
         int file = Files.open(descriptor, PathWalk.address(entry), flags, PRIVATE_FILE);
-        try (var made = new PinnedPath(created(file, entry), realPath.resolve(entry))) {
+        return new PinnedPath(created(file, entry), realPath.resolve(entry));
+    }
+
+    /** Like {@link #createFile}, and opens it for writing. */
+    public OutputStream createPrivateFile(String name) throws IOException {
+        try (PinnedPath made = createFile(name)) {
             return java.nio.file.Files.newOutputStream(made.path());
         }
     }
@@ -185,7 +197,10 @@ public final class PinnedPath implements AutoCloseable {
         return Path.of(name);
     }
 
-    /** Deletes an entry of this directory with everything below it, if it exists. */
+    /**
+     * Deletes an entry of this directory with everything below it, if it exists. Fails at a mount
+     * point, without entering it.
+     */
     public void delete(String name) throws IOException {
         delete(entry(name));
     }
@@ -193,13 +208,37 @@ public final class PinnedPath implements AutoCloseable {
     private void delete(Path entry) throws IOException {
         int result = Directories.unlink(descriptor, PathWalk.address(entry));
         if (result == -Errno.EISDIR) {
-            try (PinnedPath directory = resolve(entry)) {
-                for (Path name : directory.names()) {
-                    directory.delete(name);
-                }
-            }
-            result = Directories.removeDirectory(descriptor, PathWalk.address(entry));
+            result = removeDirectory(entry);
         }
+        if (result == -Errno.ENOTEMPTY && realPath.getNameCount() < MAX_DEPTH) {
+            try (PinnedPath directory = resolve(entry)) {
+                directory.deleteContent();
+            }
+            result = removeDirectory(entry);
+        }
+        requireDeleted(result, entry);
+    }
+
+    /** Deletes all entries of this directory, as {@link #delete} does. */
+    public void deleteContent() throws IOException {
+        for (Path name : names()) {
+            delete(name);
+        }
+    }
+
+    /** Deletes an entry of this directory if it is an empty directory. */
+    public void deleteIfEmpty(String name) throws IOException {
+        int result = removeDirectory(entry(name));
+        if (result != -Errno.ENOTEMPTY && result != -Errno.ENOTDIR) {
+            requireDeleted(result, entry(name));
+        }
+    }
+
+    private int removeDirectory(Path entry) throws IOException {
+        return Directories.removeDirectory(descriptor, PathWalk.address(entry));
+    }
+
+    private void requireDeleted(int result, Path entry) throws CallFailed {
         if (result < 0 && result != -Errno.ENOENT) {
             throw new CallFailed(realPath.resolve(entry) + " cannot be deleted", -result);
         }
@@ -251,7 +290,16 @@ public final class PinnedPath implements AutoCloseable {
         return status.isDirectory() && status.uid == 0 && (status.mode & 077) == 0;
     }
 
-    private boolean hasOtherWriter() throws IOException {
+    /** Whether it has this extended attribute. */
+    public boolean hasAttribute(String name) throws IOException {
+        int result = LowerFile.extended(descriptor, name.getBytes(StandardCharsets.UTF_8), 0, 0);
+        return result != -Errno.ENODATA
+                && result != -Errno.EOPNOTSUPP
+                && PathWalk.checked(result, realPath) >= 0;
+    }
+
+    /** Whether an account other than root can change this file or directory itself. */
+    public boolean hasOtherWriter() throws IOException {
         FileStatus status = status();
         return status.uid != 0 || (status.mode & 022) != 0;
     }
@@ -259,11 +307,16 @@ public final class PinnedPath implements AutoCloseable {
     /** Sets owner, group and then the mode, because a new owner clears the set-user-ID bit. */
     public void setAccess(int uid, int gid, int mode) throws IOException {
         int result = LowerFile.setOwner(descriptor, uid, gid);
-        if (result == 0) {
-            result = LowerFile.setMode(descriptor, mode & 07777);
-        }
         if (result < 0) {
-            throw new CallFailed("the owner or mode of " + realPath + " cannot be set", -result);
+            throw new CallFailed("the owner of " + realPath + " cannot be set", -result);
+        }
+        setMode(mode);
+    }
+
+    public void setMode(int mode) throws IOException {
+        int result = LowerFile.setMode(descriptor, mode & 07777);
+        if (result < 0) {
+            throw new CallFailed("the mode of " + realPath + " cannot be set", -result);
         }
     }
 
@@ -280,7 +333,7 @@ public final class PinnedPath implements AutoCloseable {
         return realPath;
     }
 
-    /** An O_PATH descriptor, valid until {@link #close}. */
+    /** A descriptor that may be of O_PATH, valid until {@link #close}. */
     public int descriptor() {
         return descriptor;
     }

@@ -159,6 +159,13 @@ public final class MountCalls {
         unmount(path, DETACH);
     }
 
+    /** Detaches the top mount over a directory that was pinned before it was covered. */
+    public static void detach(PinnedPath covered) throws CallFailed {
+        try (Arena arena = Arena.ofConfined()) {
+            UMOUNT.run(arena.allocateFrom(covered.path().toString()).address(), DETACH);
+        }
+    }
+
     /** Pins only the parent, because a descriptor of the mount would keep it busy. */
     private static void unmount(Path path, int flags) throws IOException {
         try (PinnedPath parent = PinnedPath.open(FileTree.parent(path));

@@ -1,29 +1,35 @@
 package safekit.linux.mount;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import safekit.linux.sys.CallFailed;
-import safekit.linux.sys.Files;
-import safekit.linux.sys.OpenFlags;
+import safekit.linux.file.PinnedPath;
 
 /**
  * Keeps a mount busy, so that unmounting it fails. A lazy unmount still succeeds, but the file
  * system then remains reachable through {@link #path}.
  */
-public record PinnedMount(Mount mount, int descriptor) implements AutoCloseable {
+public record PinnedMount(Mount mount, PinnedPath root) implements AutoCloseable {
 
     /** Pins a mount that no other one covers. This causes no I/O on it. */
     public static PinnedMount of(Mount mount) throws IOException {
-        int descriptor = Files.open(mount.point(), OpenFlags.PATH);
-        if (descriptor < 0) {
-            throw new CallFailed(mount.point(), -descriptor);
+        PinnedPath root = PinnedPath.open(Path.of(mount.point()));
+        try {
+            // The owner of a parent directory can make the path lead to another file system.
+            if (!Files.readAllLines(Path.of("/proc/self/fdinfo/" + root.descriptor()))
+                    .contains("mnt_id:\t" + mount.id())) {
+                throw new IOException(mount.point() + " no longer leads to its mount");
+            }
+            return new PinnedMount(mount, root);
+        } catch (IOException e) {
+            root.close();
+            throw e;
         }
-        return new PinnedMount(mount, descriptor);
     }
 
     /** The root of the mount, also for other processes of root. */
     public Path path() {
-        return Path.of("/proc/%s/fd/%s".formatted(ProcessHandle.current().pid(), descriptor));
+        return root.path();
     }
 
     /** False after a lazy unmount. The kernel does not reuse the id of a pinned mount. */
@@ -33,6 +39,6 @@ public record PinnedMount(Mount mount, int descriptor) implements AutoCloseable 
 
     @Override
     public void close() {
-        int _ = Files.close(descriptor);
+        root.close();
     }
 }

@@ -60,4 +60,26 @@ class MountCallsTest {
             MountCalls.detach(moved);
         }
     }
+
+    @Test
+    void a_mount_whose_parent_was_replaced_is_neither_pinned_nor_deleted() throws IOException {
+        Path point = Files.createDirectories(directory.resolve("parent/point"));
+        try (PinnedPath top = PinnedPath.open(directory);
+                PinnedPath covered = PinnedPath.open(point)) {
+            MountCalls.mount("sk-test", point, "tmpfs");
+            try {
+                Mount mount = Objects.requireNonNull(MountTable.read().top(point));
+                Files.createFile(point.resolve("file"));
+                Files.move(directory.resolve("parent"), directory.resolve("moved"));
+                Files.createDirectories(point);
+
+                assertThatThrownBy(() -> PinnedMount.of(mount)).isInstanceOf(IOException.class);
+                assertThatThrownBy(() -> top.delete("moved")).isInstanceOf(IOException.class);
+                assertThat(directory.resolve("moved/point/file")).exists();
+            } finally {
+                MountCalls.detach(covered);
+            }
+        }
+        assertThat(directory.resolve("moved/point")).isEmptyDirectory();
+    }
 }

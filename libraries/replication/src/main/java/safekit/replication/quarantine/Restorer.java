@@ -10,19 +10,17 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import safekit.core.protocol.bytes.Bytes;
+import safekit.core.replication.Moment;
 import safekit.core.replication.quarantine.Manifest;
 import safekit.core.replication.quarantine.ManifestLine;
 import safekit.linux.file.LowerFile;
 import safekit.linux.file.PathBytes;
+import safekit.linux.file.PinnedPath;
+import safekit.linux.sys.AttributeCalls;
 import safekit.linux.sys.CallFailed;
-import safekit.linux.sys.OpenFlags;
-import safekit.linux.sys.Scratch;
 
 /**
  * Restores a quarantine into an empty directory: each file under its full path, with its original
@@ -34,16 +32,16 @@ public final class Restorer {
     private final Quarantines all;
     private final String id;
     private final Manifest manifest;
-    private final Path to;
+    private final PinnedPath to;
     private final Consumer<String> warnings;
 
     /**
      * Prepares to restore a quarantine, and writes nothing yet.
      *
-     * @param to an empty directory
+     * @param to an empty directory that only root can enter
      * @param warnings a line for each file that is not restored whole
      */
-    public Restorer(Quarantines all, String id, Path to, Consumer<String> warnings)
+    public Restorer(Quarantines all, String id, PinnedPath to, Consumer<String> warnings)
             throws IOException {
         this.all = all;
         this.id = id;
@@ -54,50 +52,53 @@ public final class Restorer {
 
     /** Writes all files, and returns how many there are. */
     public int restore() throws IOException {
+        // With all directories in place, no restored link can become the parent of another entry.
+        for (ManifestLine.Kept saved : manifest.kept().values()) {
+            Path path = relativePath(saved);
+            Path directory = saved.kind() == ManifestLine.Kind.DIRECTORY ? path : path.getParent();
+            if (directory != null && saved.kind() != ManifestLine.Kind.SPECIAL) {
+                to.resolveOrCreate(directory, 0755).close();
+            }
+        }
         int files = 0;
         for (ManifestLine.Kept saved : manifest.kept().values()) {
             if (saved.kind() == ManifestLine.Kind.SPECIAL) {
                 warnings.accept(
                         Quarantines.path(manifest, saved)
                                 + ": devices, pipes and sockets are not restored");
-            } else {
-                files += restore(saved);
+            } else if (saved.kind() != ManifestLine.Kind.DIRECTORY) {
+                restore(saved);
+                files++;
             }
         }
         for (ManifestLine.Kept saved : manifest.kept().values()) {
             if (saved.kind() == ManifestLine.Kind.DIRECTORY) {
-                restoreAttributes(targetPath(saved), saved);
+                restoreAttributes(relativePath(saved), saved);
             }
         }
         return files;
     }
 
-    private int restore(ManifestLine.Kept saved) throws IOException {
-        Path path = targetPath(saved);
-        if (saved.kind() == ManifestLine.Kind.DIRECTORY) {
-            Files.createDirectories(path);
-            return 0;
-        }
-        Files.createDirectories(path.getParent());
-        Path free = unusedPath(path, saved.number());
+    private void restore(ManifestLine.Kept saved) throws IOException {
+        Path free = unusedPath(relativePath(saved), saved.number());
         if (saved.kind() == ManifestLine.Kind.SYMLINK) {
-            Files.createSymbolicLink(free, PathBytes.toPath(saved.target().toArray()));
-            return 1;
+            Files.createSymbolicLink(
+                    to.path().resolve(free), PathBytes.toPath(saved.target().toArray()));
+            return;
         }
         restoreContent(free, saved);
         restoreAttributes(free, saved);
         if (!manifest.whole(saved.number())) {
             warnings.accept(Quarantines.path(manifest, saved) + ": " + describeRanges(saved));
         }
-        return 1;
     }
 
     /**
      * A path that is still free. Two files may have had the same name one after the other, and must
      * not overwrite each other.
      */
-    private static Path unusedPath(Path path, int number) {
-        return Files.exists(path, LinkOption.NOFOLLOW_LINKS)
+    private Path unusedPath(Path path, int number) {
+        return Files.exists(to.path().resolve(path), LinkOption.NOFOLLOW_LINKS)
                 ? withSuffix(path, "." + number)
                 : path;
     }
@@ -109,13 +110,13 @@ public final class Restorer {
         return PathBytes.toPath(bytes.toByteArray());
     }
 
-    private Path targetPath(ManifestLine.Kept saved) {
+    private Path relativePath(ManifestLine.Kept saved) {
         Bytes root = manifest.roots().get(saved.directory());
         Path above =
                 root == null
                         ? Path.of("directory" + saved.directory())
                         : PathBytes.toPath(root.toArray());
-        Path place = to;
+        Path place = Path.of("");
         for (Path part : List.of(above, PathBytes.toPath(saved.path().toArray()))) {
             for (Path name : part) {
                 place = place.resolve(name);
@@ -128,7 +129,9 @@ public final class Restorer {
         try (FileChannel from = FileChannel.open(all.content(id));
                 FileChannel into =
                         FileChannel.open(
-                                file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                                to.path().resolve(file),
+                                StandardOpenOption.CREATE_NEW,
+                                StandardOpenOption.WRITE)) {
             for (ManifestLine.Zone zone : manifest.zones(saved.number())) {
                 copy(from, zone, into);
             }
@@ -137,7 +140,7 @@ public final class Restorer {
             }
             into.force(true);
         } catch (FileAlreadyExistsException taken) {
-            throw new IOException(file + " exists already", taken);
+            throw new IOException(to.realPath().resolve(file) + " exists already", taken);
         }
     }
 
@@ -158,33 +161,16 @@ public final class Restorer {
         }
     }
 
-    private void restoreExtended(Path path, ManifestLine.Kept saved) throws IOException {
-        List<ManifestLine.Extended> all = manifest.extended(saved.number());
-        if (all.isEmpty()) {
-            return;
-        }
-        byte[] name = PathBytes.of(path);
-        int flags = OpenFlags.PATH | OpenFlags.NO_FOLLOW | OpenFlags.CLOSE_ON_EXEC;
-        int descriptor =
-                safekit.linux.sys.Files.open(
-                        safekit.linux.sys.Files.NO_DIRECTORY, Scratch.mine().path(name), flags, 0);
-        if (descriptor < 0) {
-            throw new CallFailed("" + path, -descriptor);
-        }
-        try {
-            for (ManifestLine.Extended each : all) {
-                String shown = new String(each.name().toArray(), StandardCharsets.UTF_8);
-                int result =
-                        LowerFile.setExtended(
-                                descriptor, each.name().toArray(), each.value().toArray(), 0);
-                if (result < 0) {
-                    warnings.accept(
-                            new CallFailed(path + " is without its " + shown, -result)
-                                    .getMessage());
-                }
+    private void restoreExtended(PinnedPath file, ManifestLine.Kept saved) {
+        for (ManifestLine.Extended each : manifest.extended(saved.number())) {
+            String shown = new String(each.name().toArray(), StandardCharsets.UTF_8);
+            int result =
+                    LowerFile.setExtended(
+                            file.descriptor(), each.name().toArray(), each.value().toArray(), 0);
+            if (result < 0) {
+                warnings.accept(
+                        new CallFailed(file + " is without its " + shown, -result).getMessage());
             }
-        } finally {
-            safekit.linux.sys.Files.close(descriptor);
         }
     }
 
@@ -197,16 +183,21 @@ public final class Restorer {
     }
 
     private void restoreAttributes(Path path, ManifestLine.Kept saved) throws IOException {
-        var before = Map.of("unix:uid", saved.uid(), "unix:gid", saved.gid());
-        for (Map.Entry<String, Integer> each : before.entrySet()) {
-            Files.setAttribute(path, each.getKey(), each.getValue());
+        try (PinnedPath file = to.resolve(path)) {
+            file.setAccess(saved.uid(), saved.gid(), saved.mode());
+            restoreExtended(file, saved);
+            file.setMode(saved.mode()); // Setting an ACL has changed the mode.
+            Moment time = saved.modified();
+            int result =
+                    LowerFile.setTimes(
+                            file.descriptor(),
+                            0,
+                            AttributeCalls.OMIT,
+                            time.seconds(),
+                            time.nanos());
+            if (result < 0) {
+                throw new CallFailed("the time of " + file + " cannot be set", -result);
+            }
         }
-        restoreExtended(path, saved);
-        Files.setAttribute(path, "unix:mode", saved.mode()); // Setting an ACL has changed the mode.
-        Files.setLastModifiedTime(
-                path,
-                FileTime.from(
-                        Instant.ofEpochSecond(
-                                saved.modified().seconds(), saved.modified().nanos())));
     }
 }

@@ -3,6 +3,7 @@ package safekit.node.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -11,6 +12,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import safekit.core.protocol.bytes.Bytes;
+import safekit.core.replication.FileId;
+import safekit.core.replication.Moment;
 import safekit.core.replication.quarantine.ManifestLine;
 import safekit.core.replication.quarantine.QuarantineReason;
 
@@ -46,6 +50,41 @@ class QuarantineCommandsTest {
                 .contains(parent + "/mirror-" + ID);
         assertThat(Files.getPosixFilePermissions(parent))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private void keep(int number, ManifestLine.Kind kind, String path, String target)
+            throws IOException {
+        var kept =
+                new ManifestLine.Kept(
+                        number,
+                        new FileId(number, 1),
+                        kind,
+                        0777,
+                        12,
+                        13,
+                        new Moment(0, 0),
+                        0,
+                        0,
+                        Bytes.copyOf(path.getBytes(StandardCharsets.UTF_8)),
+                        Bytes.copyOf(target.getBytes(StandardCharsets.UTF_8)));
+        Files.writeString(manifest, kept.text() + "\n", StandardOpenOption.APPEND);
+    }
+
+    @Test
+    void a_restored_link_does_not_become_the_parent_of_a_later_entry() throws IOException {
+        Path decoy = Files.createDirectory(directory.resolve("decoy"));
+        Files.createFile(manifest.resolveSibling("content"));
+        keep(1, ManifestLine.Kind.SYMLINK, "name", decoy.toString());
+        keep(2, ManifestLine.Kind.DIRECTORY, "name", "");
+        keep(3, ManifestLine.Kind.FILE, "name/file", "");
+
+        TestNode.ok(node.run("quarantine restore", MODULE, "id=" + ID));
+
+        Path restored = node.home.var().resolve("restored/mirror-" + ID + "/directory0");
+        assertThat(decoy).isEmptyDirectory();
+        assertThat(Files.getAttribute(decoy, "unix:uid")).isEqualTo(0);
+        assertThat(Files.getAttribute(restored.resolve("name/file"), "unix:uid")).isEqualTo(12);
+        assertThat(Files.readSymbolicLink(restored.resolve("name.1"))).isEqualTo(decoy);
     }
 
     @Test

@@ -21,7 +21,7 @@ class RestoreTest extends WithBackups {
     void back_up_and_change_a_file() {
         sh(
                 node1,
-                "rm -rf safekit-restore-*; cd replicated; echo saved >file; setfacl -m u:14:r file; setfattr -n user.a -v 1 file");
+                "rm -rf safekit-restore-*; cd replicated; chown 12:13 .; echo saved >file; setfacl -m u:14:r file; setfattr -n user.a -v 1 file");
         attributes = sh(node1, ATTRIBUTES);
         backup = backUp();
         sh(node1, "echo changed >replicated/file");

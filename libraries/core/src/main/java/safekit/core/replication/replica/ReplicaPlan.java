@@ -40,6 +40,21 @@ public record ReplicaPlan(
         return ModulePorts.replication(moduleId);
     }
 
+    /** This plan without the values of its macros, which can be passwords. */
+    public ReplicaPlan masked() {
+        List<String> names = macros.stream().map(each -> each.split("=", 2)[0] + "=***").toList();
+        return new ReplicaPlan(
+                module,
+                moduleId,
+                node,
+                directory,
+                compression,
+                megabits,
+                keepHours,
+                addresses,
+                names);
+    }
+
     public ReplicaPlan in(String other) {
         return new ReplicaPlan(
                 module, moduleId, node, other, compression, megabits, keepHours, addresses, macros);

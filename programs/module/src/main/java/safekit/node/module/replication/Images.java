@@ -224,7 +224,8 @@ final class Images {
         if (image.error().isPresent() || !image.pin().isAttached()) {
             return List.of(problems.failed());
         }
-        VolumeSpace space = VolumeSpace.of(image.pin().descriptor(), Path.of(image.directory()));
+        VolumeSpace space =
+                VolumeSpace.of(image.pin().root().descriptor(), Path.of(image.directory()));
         var found =
                 new ArrayList<>(
                         problems.ofSpace(

@@ -171,7 +171,7 @@ final class Restic {
      * Restores into an existing directory, and verifies each file. It takes no lock, because a lost
      * site may have left one. restic restores only large holes, so the free space is also watched.
      */
-    void restore(Snapshot backup, Path target) throws IOException, CommandFailed {
+    void restore(Snapshot backup, Path target, Path called) throws IOException, CommandFailed {
         boolean sparse = restoresHoles();
         long free = target.toFile().getUsableSpace();
         long needed = sparse ? backup.number(Snapshot.ALLOCATED) : apparentSize(backup);
@@ -179,7 +179,7 @@ final class Restic {
                 new CommandFailed(
                                 Code.TOO_LARGE,
                                 "the backup would fill the volume of %s, which has %d MiB free"
-                                        .formatted(target, free >> 20))
+                                        .formatted(called, free >> 20))
                         .advise("choose another volume with --work or --to");
         if (!DataSize.fits(needed, free)) {
             throw tooLarge.because(

@@ -3,21 +3,20 @@ package safekit.node.admin.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.BackupOperations;
-import safekit.linux.concurrent.Deadline;
-import safekit.linux.process.Program;
+import safekit.linux.file.PinnedPath;
+import safekit.linux.mount.MountCalls;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.restore.Programs;
 import safekit.node.admin.restore.Restore;
 import safekit.node.admin.restore.RestoreFiles;
 import safekit.node.admin.restore.RestoreSource;
+import safekit.node.admin.restore.WorkDirectory;
 
 /** {@code backup restore} and {@code backup drill}. */
 record RestoreHandlers(Restore restores, BackupStore store) {
@@ -38,8 +37,8 @@ record RestoreHandlers(Restore restores, BackupStore store) {
         }
 
         @Override
-        public void download(Path target) throws IOException, CommandFailed {
-            restic.restore(snapshot, target);
+        public void download(Path target, Path called) throws IOException, CommandFailed {
+            restic.restore(snapshot, target, called);
         }
     }
 
@@ -59,33 +58,48 @@ record RestoreHandlers(Restore restores, BackupStore store) {
 
     void drill(Call call) throws IOException, CommandFailed {
         RestoreSource backup = find(call);
-        Path parent = new RestoreFiles(restores.mirrors(), call).workParent();
-        restores.warnOfLoss(parent, call);
-        Path scratch = Files.createTempDirectory(parent, "safekit-drill-" + call.module() + "-");
-        try {
-            restores.download(backup, scratch, call);
-            if (call.has(BackupOperations.CHECK)) {
-                // The check may run the application as its own user. The files have their original
-                // permissions.
-                Files.setPosixFilePermissions(
-                        scratch, PosixFilePermissions.fromString("rwxr-xr-x"));
-                Duration timeout =
-                        Duration.ofSeconds(store.required(call.module()).plan().seconds());
-                List<String> check = List.of("sh", "-c", call.get(BackupOperations.CHECK));
-                var output = new Programs(scratch, Map.of(), call).run("the check", timeout, check);
-                call.scriptOutput(output.text().getBytes(UTF_8));
+        try (PinnedPath parent = new RestoreFiles(restores.mirrors(), call).workParent()) {
+            restores.warnOfLoss(parent, call);
+            try (var scratch =
+                    WorkDirectory.create(parent, "safekit-drill-" + call.module() + "-")) {
+                try {
+                    restores.download(backup, scratch, call);
+                    if (call.has(BackupOperations.CHECK)) {
+                        check(scratch, call);
+                    }
+                } finally {
+                    remove(scratch, call);
+                }
             }
-        } finally {
-            removeScratch(scratch, call);
         }
         call.step("The backup of %s has passed the drill".formatted(backup.time()));
     }
 
-    /** The check may have left something mounted there. */
-    private static void removeScratch(Path scratch, Call call) throws IOException {
-        Program removal = Program.of("rm", "-rf", "--one-file-system", scratch.toString());
-        if (!removal.run(Deadline.UNLIMITED).succeeded()) {
-            call.warnWithLabel(scratch + " could not be removed. Is something mounted there?");
+    /**
+     * The check may run the application as its own user. So the copy is mounted over its private
+     * directory, with the files' original permissions, but without set-user-ID bits and devices.
+     */
+    private void check(WorkDirectory scratch, Call call) throws IOException, CommandFailed {
+        Duration timeout = Duration.ofSeconds(store.required(call.module()).plan().seconds());
+        List<String> check = List.of("sh", "-c", call.get(BackupOperations.CHECK));
+        try (PinnedPath copy = scratch.pinned().resolve(Path.of(WorkDirectory.RESTORED))) {
+            copy.setMode(0755);
+            MountCalls.bind(copy, scratch.pinned(), MountCalls.NO_SETUID | MountCalls.NO_DEVICES);
+        }
+        try (PinnedPath mounted = scratch.parent().resolve(Path.of(scratch.name()))) {
+            var output =
+                    new Programs(mounted.path(), Map.of(), call).run("the check", timeout, check);
+            call.scriptOutput(output.text().getBytes(UTF_8));
+        } finally {
+            MountCalls.detach(scratch.pinned());
+        }
+    }
+
+    private static void remove(WorkDirectory scratch, Call call) {
+        try {
+            scratch.delete();
+        } catch (IOException e) {
+            call.warnWithLabel(scratch.pinned() + " could not be removed: " + e.getMessage());
         }
     }
 }

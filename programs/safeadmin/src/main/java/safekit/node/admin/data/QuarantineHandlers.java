@@ -3,13 +3,11 @@ package safekit.node.admin.data;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.QuarantineOperations;
@@ -23,9 +21,12 @@ import safekit.core.diagnostics.status.QuarantineProblems;
 import safekit.core.replication.quarantine.Manifest;
 import safekit.core.replication.quarantine.ManifestLine;
 import safekit.core.replication.quarantine.QuarantineReason;
+import safekit.linux.file.FileTree;
+import safekit.linux.file.PinnedPath;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.volume.RestoreTarget;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
 import safekit.replication.quarantine.Quarantines;
@@ -160,22 +161,27 @@ record QuarantineHandlers(DaemonContext context, ProblemBoard board) {
         }
         Quarantines all = of(call);
         String id = existingId(all, call);
-        Path real =
-                emptyDirectory(
-                        isChosen
-                                ? call.path(QuarantineOperations.DIRECTORY)
-                                : defaultDirectory(call.module(), id, all.read(id).bytes()));
-        refuseReplicated(real);
-        int files = new Restorer(all, id, real, call::step).restore();
-        call.step("restored %d files of %s below %s".formatted(files, id, real));
-        return new RestoredFiles(real.toString(), files);
+        Path to =
+                isChosen
+                        ? call.path(QuarantineOperations.DIRECTORY)
+                        : defaultDirectory(call.module(), id, all.read(id).bytes());
+        if (!RestoreTarget.isFree(to)) {
+            throw new CommandFailed(Code.CONFLICT, to + " is not empty")
+                    .because("nothing is written over files");
+        }
+        try (PinnedPath target = RestoreTarget.open(to)) {
+            refuseReplicated(target.realPath());
+            RestoreTarget.makePrivate(target, call);
+            int files = new Restorer(all, id, target, call::step).restore();
+            call.step("restored %d files of %s below %s".formatted(files, id, target));
+            return new RestoredFiles(target.toString(), files);
+        }
     }
 
     /** Only root can reach it. A copy must not fill SAFEVAR, which running modules write to. */
     private Path defaultDirectory(String module, String id, long bytes)
             throws IOException, CommandFailed {
-        Path parent = Files.createDirectories(context.home().var().resolve("restored"));
-        Files.setPosixFilePermissions(parent, PosixFilePermissions.fromString("rwx------"));
+        Path parent = FileTree.createPrivateDirectory(context.home().var().resolve("restored"));
         if (bytes > Files.getFileStore(parent).getUsableSpace() / 2) {
             throw new CommandFailed(
                             Code.TOO_LARGE,
@@ -186,19 +192,6 @@ record QuarantineHandlers(DaemonContext context, ProblemBoard board) {
                             "safekit quarantine restore %s DIRECTORY -m %s".formatted(id, module));
         }
         return parent.resolve(module + "-" + id);
-    }
-
-    /** Makes sure that the directory exists and is empty. Returns its real path. */
-    private static Path emptyDirectory(Path to) throws IOException, CommandFailed {
-        if (Files.exists(to)) {
-            try (Stream<Path> entries = Files.list(to)) {
-                if (entries.findAny().isPresent()) {
-                    throw new CommandFailed(Code.CONFLICT, to + " is not empty")
-                            .because("nothing is written over files");
-                }
-            }
-        }
-        return Files.createDirectories(to).toRealPath();
     }
 
     private void refuseReplicated(Path to) throws IOException, CommandFailed {

@@ -3,13 +3,10 @@ package safekit.node.admin.drill;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
@@ -18,6 +15,7 @@ import safekit.core.ha.drill.Drill;
 import safekit.core.ha.drill.DrillStep;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.regex.BadExpression;
 import safekit.linux.regex.PosixExpression;
 
@@ -63,17 +61,19 @@ final class Canary {
         if (file == null) {
             return;
         }
-        Files.deleteIfExists(file);
-        Files.write(
-                file,
-                content(drill),
-                StandardOpenOption.CREATE_NEW,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.SYNC);
-        // A backup that runs as the application's user must be able to read it.
-        Files.getFileAttributeView(file, PosixFileAttributeView.class, NOFOLLOW_LINKS)
-                .setPermissions(PosixFilePermissions.fromString("rw-r--r--"));
-        DurableFile.syncDirectory(FileTree.parent(file));
+        try (PinnedPath directory = PinnedPath.open(FileTree.parent(file))) {
+            Files.deleteIfExists(directory.path().resolve(NAME));
+            try (PinnedPath canary = directory.createFile(NAME)) {
+                Files.write(
+                        canary.path(),
+                        content(drill),
+                        StandardOpenOption.WRITE,
+                        StandardOpenOption.SYNC);
+                // A backup that runs as the application's user must be able to read it.
+                canary.setMode(0644);
+            }
+            DurableFile.syncDirectory(directory.path());
+        }
     }
 
     static boolean isIntact(Drill drill) throws IOException {
@@ -85,9 +85,7 @@ final class Canary {
             return false;
         }
         byte[] expected = content(drill);
-        try (InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
-            return Arrays.equals(in.readNBytes(expected.length + 1), expected);
-        }
+        return Arrays.equals(PinnedPath.read(file, expected.length + 1), expected);
     }
 
     static boolean exists(Drill drill) {
@@ -97,8 +95,12 @@ final class Canary {
 
     static void remove(Drill drill) throws IOException {
         Path file = file(drill);
-        if (file != null && Files.deleteIfExists(file)) {
-            DurableFile.syncDirectory(FileTree.parent(file));
+        if (file == null || !exists(drill)) {
+            return;
+        }
+        try (PinnedPath directory = PinnedPath.open(FileTree.parent(file))) {
+            Files.deleteIfExists(directory.path().resolve(NAME));
+            DurableFile.syncDirectory(directory.path());
         }
     }
 

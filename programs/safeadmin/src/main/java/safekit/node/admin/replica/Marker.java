@@ -1,6 +1,7 @@
 package safekit.node.admin.replica;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -32,5 +33,10 @@ record Marker(Path file) {
             DurableFile.write(file, text + "\n");
         }
         return true;
+    }
+
+    /** For a text with the values of macros, which can be passwords. */
+    void setPrivately(String text) throws IOException {
+        DurableFile.writePrivately(file, (text + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -27,6 +27,8 @@ import safekit.linux.concurrent.Poll;
 import safekit.node.admin.control.NodeControl;
 import safekit.node.admin.data.ResyncHandlers;
 import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.module.FreedDirectories;
+import safekit.node.admin.platform.module.Requirements;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.volume.Volumes;
 import safekit.node.admin.replica.store.Receivers;
@@ -89,6 +91,8 @@ final class PairKeeper {
             servingSince.remove(name);
             return Optional.empty();
         }
+        replicas.setMountOptions(
+                name, MountOptions.of(FreedDirectories.of(context.modules().active(name))));
         long now = System.currentTimeMillis();
         return ReplicaVerdict.lag(plan, status, servingSince.computeIfAbsent(name, _ -> now), now);
     }
@@ -233,6 +237,11 @@ final class PairKeeper {
             if (!wrong.isAcceptedBy(ModuleCommand.by(call.author(), Command.primforce))) {
                 throw new CommandFailed(Code.CONFLICT, wrong.explanation());
             }
+        }
+        String unmet = Requirements.unmetByDirectories(module, ActiveConfig.read(module));
+        if (!unmet.isEmpty()) {
+            throw new CommandFailed(Code.CONFLICT, nodes.own() + " cannot receive the data")
+                    .because(unmet);
         }
         restore.requireUnused(name);
         // Without common ids, such a peer cannot overwrite this data after a split brain.

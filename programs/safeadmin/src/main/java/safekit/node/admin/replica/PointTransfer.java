@@ -67,7 +67,7 @@ record PointTransfer(Nodes nodes, Replicas replicas, Restore restores) {
         }
 
         @Override
-        public void download(Path target) throws IOException, CommandFailed {
+        public void download(Path target, Path called) throws IOException, CommandFailed {
             transfer.download(this, target);
         }
     }

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
+import safekit.api.Role;
 import safekit.api.catalog.ReleaseOperations;
 import safekit.api.catalog.ReplicaOperations;
 import safekit.api.monitoring.ClusterStatus;
@@ -22,6 +23,7 @@ import safekit.core.replication.replica.ReplicaPlan;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.PeriodicTask;
 import safekit.linux.concurrent.Threads;
+import safekit.linux.file.PinnedPath;
 import safekit.node.admin.monitoring.StatusHandlers;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
@@ -200,7 +202,9 @@ public final class ReplicaFeature implements Feature {
         if (e instanceof CommandFailed failed) {
             return failed.sentence();
         }
-        return e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString();
+        return e.getClass() == IOException.class || e instanceof PinnedPath.UntrustedLink
+                ? String.valueOf(e.getMessage())
+                : e.toString();
     }
 
     private ClusterStatus withReplicas(ClusterStatus shown) throws IOException {
@@ -256,10 +260,11 @@ public final class ReplicaFeature implements Feature {
                         .flatMap(line -> line.serving().stream())
                         .toList();
         ReplicaState state = state(new ReplicaVerdict(plan, replicas.promotion(module)), serving);
+        ReplicaPlan shown = call.caller().role().includes(Role.ADMIN) ? plan : plan.masked();
         try {
             return new ReplicaReport(
                     module,
-                    plan,
+                    shown,
                     state,
                     nodes.ask(
                             plan.node(),
@@ -267,7 +272,7 @@ public final class ReplicaFeature implements Feature {
                             Nodes.QUERY_TIMEOUT),
                     null);
         } catch (IOException | CommandFailed e) {
-            return new ReplicaReport(module, plan, state, null, reason(e));
+            return new ReplicaReport(module, shown, state, null, reason(e));
         }
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
@@ -72,6 +73,22 @@ record Replicas(SharedEntries entries) {
 
     void setPlan(String module, @Nullable ReplicaPlan plan) throws IOException {
         entries.put(key(module, "plan"), plan == null ? null : Json.write(plan));
+        if (plan == null) {
+            setMountOptions(module, MountOptions.NONE);
+        }
+    }
+
+    MountOptions mountOptions(String module) throws IOException {
+        return Objects.requireNonNullElse(
+                read(MountOptions.class, module, "mount"), MountOptions.NONE);
+    }
+
+    void setMountOptions(String module, MountOptions options) throws IOException {
+        if (!options.equals(mountOptions(module))) {
+            entries.put(
+                    key(module, "mount"),
+                    options.equals(MountOptions.NONE) ? null : Json.write(options));
+        }
     }
 
     void setPromotion(String module, @Nullable Promotion promotion) throws IOException {

@@ -211,7 +211,7 @@ final class SiteKeeper {
             Promotion promotion = replicas.promotion(plan.module());
             Path data = StoreVolume.of(plan).open().promoted();
             if (promotion != null && Files.exists(data)) {
-                site.mount(data);
+                site.mount(data, replicas.mountOptions(plan.module()));
                 mayStart = !promotion.returned();
             }
         } finally {

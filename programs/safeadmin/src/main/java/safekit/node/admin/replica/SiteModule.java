@@ -22,6 +22,7 @@ import safekit.core.config.xml.XmlBytes;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.core.replication.replica.SiteConfig;
 import safekit.linux.file.DurableFile;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.mount.MountCalls;
 import safekit.linux.mount.MountTable;
 import safekit.node.admin.config.archive.ModuleArchive;
@@ -31,7 +32,6 @@ import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.admin.replica.store.PointStore;
-import safekit.node.admin.replica.store.Tool;
 import safekit.node.home.ModuleHome;
 
 /**
@@ -100,7 +100,7 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
                                 ModuleArchive.file(archive, Path.of("conf/userconfig.xml"))),
                         call.environment());
         Files.createDirectories(home().userVar());
-        new Marker(home().replicaSite()).set(Json.write(plan));
+        new Marker(home().replicaSite()).setPrivately(Json.write(plan));
         block();
         nodes.run(
                 nodes.own(),
@@ -109,7 +109,7 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
                         .with(ModuleOperations.ARCHIVE, archive.toString())
                         .with(ModuleOperations.NEW_ID, plan.siteModuleId()));
         DurableFile.rewrite(home().userconfig(), xml.getBytes(StandardCharsets.UTF_8));
-        origin.set(fingerprint);
+        origin.setPrivately(fingerprint);
     }
 
     /** The userconfig.xml for the replica. Fails if it is invalid. */
@@ -177,24 +177,20 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
     /**
      * Covers this node's own directories with those of the subvolume. Their files stay unchanged.
      */
-    void mount(Path tree) throws IOException {
-        try {
-            for (Path directory : directories()) {
-                if (!isCovered(directory)) {
-                    // With a private source, the module's mounts reach other namespaces, but not
-                    // the store.
-                    Tool.run("mount", "--bind", "--make-private", tree, tree);
-                    Tool.run(
-                            "mount",
-                            "--bind",
-                            Path.of(tree.toString(), directory.toString()),
-                            directory);
-                    Tool.run("mount", "--make-shared", directory);
-                }
+    void mount(Path tree, MountOptions options) throws IOException {
+        for (Path directory : directories()) {
+            if (isCovered(directory)) {
+                continue;
             }
-        } finally {
-            while (MountTable.read().top(tree) != null) {
-                MountCalls.detach(tree);
+            try (PinnedPath top = PinnedPath.open(tree);
+                    PinnedPath source = top.resolve(directory);
+                    PinnedPath target = PinnedPath.open(directory)) {
+                if (!target.realPath().equals(directory)) {
+                    throw new IOException(
+                            "%s leads to %s: replace the symbolic link with a directory"
+                                    .formatted(directory, target));
+                }
+                MountCalls.bind(source, target, options.restrictions(directory));
             }
         }
     }

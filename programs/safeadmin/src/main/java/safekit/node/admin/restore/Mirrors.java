@@ -12,6 +12,7 @@ import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
+import safekit.linux.file.PinnedPath;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.proxy.Records;
@@ -28,9 +29,15 @@ public record Mirrors(DaemonContext context, Records records) {
     public List<String> directories(String module) throws IOException, CommandFailed {
         var directories = new ArrayList<String>();
         for (ReplicatedDirectory each : replication(module).directories()) {
-            directories.add(Path.of(each.directory()).toRealPath().toString());
+            directories.add(realPath(each).toString());
         }
         return directories;
+    }
+
+    static Path realPath(ReplicatedDirectory directory) throws IOException {
+        try (PinnedPath pinned = PinnedPath.open(Path.of(directory.directory()))) {
+            return pinned.realPath();
+        }
     }
 
     public Rfs replication(String module) throws IOException, CommandFailed {

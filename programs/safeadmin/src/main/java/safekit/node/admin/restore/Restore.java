@@ -2,6 +2,7 @@ package safekit.node.admin.restore;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,12 +21,15 @@ import safekit.core.base.ModuleState;
 import safekit.core.config.module.replication.Image;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.status.Condition;
-import safekit.linux.file.FileTree;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.process.OpenPaths;
 import safekit.linux.process.ProcessEntry;
 import safekit.node.admin.data.ResyncHandlers;
+import safekit.node.admin.platform.module.OptionalFiles;
+import safekit.node.admin.platform.module.Requirements;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.volume.RestoreTarget;
 
 /** Restores a backup or a recovery point into a directory or into its module. Thread-safe. */
 public final class Restore {
@@ -53,9 +57,15 @@ public final class Restore {
             toDirectory(source, call);
             return;
         }
-        String module = call.module();
         boolean runs = requirePrimaryOrStopped(call);
-        Path parent = files(call).workParent();
+        try (PinnedPath parent = files(call).workParent()) {
+            planOrRestore(source, parent, runs, call);
+        }
+    }
+
+    private void planOrRestore(RestoreSource source, PinnedPath parent, boolean runs, Call call)
+            throws IOException, CommandFailed {
+        String module = call.module();
         String loss = loss(parent, call);
         if (!loss.isEmpty()) {
             throw new CommandFailed(Code.UNSUPPORTED, loss)
@@ -96,14 +106,14 @@ public final class Restore {
     }
 
     /** Says what restored files would lose in this directory; empty if they lose nothing. */
-    private String loss(Path directory, Call call) throws IOException, CommandFailed {
+    private String loss(PinnedPath directory, Call call) throws IOException, CommandFailed {
         String lost = files(call).lostOn(directory);
         return lost.isEmpty()
                 ? ""
                 : "the volume of %s cannot store the files' %s".formatted(directory, lost);
     }
 
-    public void warnOfLoss(Path directory, Call call) throws IOException, CommandFailed {
+    public void warnOfLoss(PinnedPath directory, Call call) throws IOException, CommandFailed {
         // A replica has no configuration to compare with.
         String loss =
                 mirrors.context().modules().isConfigured(call.module())
@@ -117,8 +127,7 @@ public final class Restore {
     private void toDirectory(RestoreSource source, Call call) throws IOException, CommandFailed {
         Path target = call.path(BackupOperations.TARGET);
         String name = source.kind() + " of " + source.time();
-        String[] entries = target.toFile().list();
-        if (Files.exists(target) && (entries == null || entries.length > 0)) {
+        if (!RestoreTarget.isFree(target)) {
             throw new CommandFailed(Code.CONFLICT, target + " exists and is not an empty directory")
                     .advise("name a new directory with --to");
         }
@@ -126,13 +135,26 @@ public final class Restore {
             call.step("This restores the %s to %s.".formatted(name, target));
             return;
         }
-        if (entries == null) {
-            files(call).removeDefaultAcl(Files.createDirectories(target));
+        try (PinnedPath pinned = RestoreTarget.open(target)) {
+            RestoreTarget.makePrivate(pinned, call);
+            warnOfLoss(pinned, call);
+            try (var work = WorkDirectory.create(pinned, "safekit-download-")) {
+                try {
+                    files(call).download(source, work);
+                } finally {
+                    moveDownloadUp(work); // A part of a damaged backup is better than nothing.
+                }
+            }
         }
-        warnOfLoss(target, call);
-        source.download(target);
-        files(call).punchHoles(target);
         call.step("Restored the %s to %s".formatted(name, target));
+    }
+
+    private static void moveDownloadUp(WorkDirectory work) throws IOException {
+        for (Path each :
+                OptionalFiles.list(work.pinned().path().resolve(WorkDirectory.RESTORED), "*")) {
+            Files.move(each, work.parent().path().resolve(each.getName(each.getNameCount() - 1)));
+        }
+        work.delete();
     }
 
     /** Returns whether the application runs here, or did until an interrupted restore. */
@@ -189,23 +211,26 @@ public final class Restore {
         }
     }
 
-    private void intoModule(RestoreSource source, Path parent, Call call)
+    private void intoModule(RestoreSource source, PinnedPath parent, Call call)
             throws IOException, CommandFailed {
         String module = call.module();
         String prefix = "safekit-restore-" + module + "-";
-        files(call).deleteDownloads(parent, prefix);
-        Path work = Files.createTempDirectory(parent, prefix);
+        WorkDirectory.deleteDownloads(parent, prefix);
         boolean runs;
-        try {
-            download(source, Files.createDirectory(work.resolve("restored")), call);
-            runs = requirePrimaryOrStopped(call);
-        } catch (IOException | CommandFailed unchanged) {
-            FileTree.delete(work);
-            throw unchanged;
+        Path kept;
+        try (var work = WorkDirectory.create(parent, prefix);
+                var data = files(call).new Protected()) {
+            try {
+                download(source, work, call);
+                runs = requirePrimaryOrStopped(call);
+            } catch (IOException | CommandFailed unchanged) {
+                work.delete();
+                throw unchanged;
+            }
+            marks.setInProgress(module, true);
+            kept = keep(data, work, source, runs, call);
+            replace(data, work, kept, call);
         }
-        marks.setInProgress(module, true);
-        Path kept = keep(work, source, runs, call);
-        replace(work, kept, call);
         call.step(
                 "Restored the %s of %s. The previous data is in %s: delete it when you no longer need it"
                         .formatted(source.kind(), source.time(), kept));
@@ -226,11 +251,16 @@ public final class Restore {
      * Stops the module, and returns where its data is kept. After an interrupted restore, that is
      * the earlier copy.
      */
-    private Path keep(Path work, RestoreSource source, boolean runs, Call call)
+    private Path keep(
+            RestoreFiles.Protected data,
+            WorkDirectory work,
+            RestoreSource source,
+            boolean runs,
+            Call call)
             throws IOException, CommandFailed {
         String module = call.module();
         RestoreMarks.Replacement earlier = marks.replacement(module);
-        Path kept = earlier == null ? work.resolve("replaced") : earlier.kept();
+        Path kept = earlier == null ? work.pinned().realPath().resolve("replaced") : earlier.kept();
         try {
             if (earlier == null) {
                 marks.blockStart(module, source.id());
@@ -242,9 +272,9 @@ public final class Restore {
             handlers.runGuards(ReplicationOperations.RFS_OPEN, call); // This ends a drill.
             new ResyncHandlers(mirrors.context(), mirrors.records())
                     .invalidateLogs(mirrors.home(module));
-            files(call).protect();
+            data.protect();
             if (earlier == null) {
-                files(call).keep(work);
+                data.keep(work);
             }
             marks.beginReplacement(module, new RestoreMarks.Replacement(source.id(), kept));
             return kept;
@@ -255,7 +285,7 @@ public final class Restore {
                         "No data was changed. If the module has stopped, start it with: safekit module start -m "
                                 + module);
             }
-            FileTree.delete(work);
+            work.delete();
             throw unchanged;
         }
     }
@@ -273,31 +303,28 @@ public final class Restore {
         }
     }
 
-    private void replace(Path work, Path kept, Call call) throws IOException, CommandFailed {
+    private void replace(RestoreFiles.Protected data, WorkDirectory work, Path kept, Call call)
+            throws IOException, CommandFailed {
         try {
-            files(call).replace(work);
+            data.replace(work);
             marks.allowStart(call.module());
         } catch (CommandFailed halfDone) {
             throw halfDone.advise(
                     "the files are incomplete, so repeat the restore. The previous data is in "
                             + kept);
         } finally {
-            FileTree.delete(kept.startsWith(work) ? work.resolve("restored") : work);
+            work.deleteDownload();
         }
     }
 
-    public void download(RestoreSource source, Path target, Call call)
+    /** Downloads into {@link WorkDirectory#RESTORED}, and checks that it fits the module. */
+    public void download(RestoreSource source, WorkDirectory work, Call call)
             throws IOException, CommandFailed {
-        call.step("Downloading %s %s to %s".formatted(source.kind(), source.id(), target));
-        files(call).removeDefaultAcl(target);
-        source.download(target);
-        files(call).punchHoles(target);
+        call.step("Downloading %s %s to %s".formatted(source.kind(), source.id(), work.pinned()));
+        files(call).download(source, work);
         for (ReplicatedDirectory each : mirrors.replication(call.module()).directories()) {
-            Path directory = Path.of(each.directory()).toRealPath();
-            Path copy = Path.of(target.toString(), directory.toString());
-            if (!Files.isDirectory(copy)
-                    || !copy.toRealPath().equals(copy)
-                    || Files.exists(copy.resolve(Image.FILE)) != each.hasImage()) {
+            Path directory = Mirrors.realPath(each);
+            if (!contains(work, directory, each.hasImage())) {
                 throw new CommandFailed(
                                 Code.CONFLICT,
                                 "%s %s does not contain %s as %s"
@@ -308,6 +335,22 @@ public final class Restore {
                                                 each.hasImage() ? "an image" : "plain files"))
                         .advise("restore it with --to, and copy the files that you need");
             }
+        }
+    }
+
+    private static boolean contains(WorkDirectory work, Path directory, boolean asImage)
+            throws IOException {
+        Path names = Path.of(WorkDirectory.RESTORED, directory.toString());
+        try (PinnedPath copy = work.pinned().resolve(names)) {
+            if (!asImage) {
+                return copy.status().isDirectory() && !Requirements.holdsImage(copy);
+            }
+            // The download's volume may have dropped the mark. Root must mount no user's file.
+            try (PinnedPath image = copy.resolve(Path.of(Image.FILE))) {
+                return image.status().isRegular() && !image.hasOtherWriter();
+            }
+        } catch (NoSuchFileException | PinnedPath.UntrustedLink other) {
+            return false;
         }
     }
 

@@ -13,6 +13,10 @@ public interface RestoreSource {
 
     String time();
 
-    /** Writes the files below this empty directory, with their full paths. */
-    void download(Path target) throws IOException, CommandFailed;
+    /**
+     * Writes the files below this empty directory, with their full paths.
+     *
+     * @param called the directory's name in messages
+     */
+    void download(Path target, Path called) throws IOException, CommandFailed;
 }

@@ -11,6 +11,9 @@ public final class Image {
 
     public static final String FILE = PREFIX + "ext4";
 
+    /** The extended attribute of a directory that has an image. Only root can set it. */
+    public static final String MARK = "trusted.safekit-image";
+
     /** The files that the directory had before they were copied into the image. */
     public static final String ORIGINALS = PREFIX + "originals";
 

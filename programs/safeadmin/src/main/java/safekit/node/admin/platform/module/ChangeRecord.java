@@ -9,6 +9,7 @@ import java.util.Map;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.linux.file.FileTree;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.process.Program;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
@@ -30,17 +31,19 @@ public record ChangeRecord(ModuleHome module) {
     public void createDirectories(Path directory) throws IOException, CommandFailed {
         if (Files.notExists(directory)) {
             createDirectories(FileTree.parent(directory));
-            String _ =
-                    run(
-                            script("add")
-                                    .arguments(
-                                            List.of(
-                                                    "the new directory " + directory,
-                                                    "sh",
-                                                    "-c",
-                                                    "rmdir \"$0\" || true",
-                                                    directory.toString())));
-            Files.createDirectory(directory);
+            try (PinnedPath parent = PinnedPath.open(FileTree.parent(directory))) {
+                Path name = directory.getName(directory.getNameCount() - 1);
+                List<String> undo =
+                        List.of(
+                                "the new directory " + directory,
+                                "sh",
+                                "-c",
+                                "cd -P \"$0\" && [ \"$(env pwd -P)\" = \"$0\" ] && rmdir \"./$1\" || true",
+                                parent.realPath().toString(),
+                                name.toString());
+                String _ = run(script("add").arguments(undo));
+                parent.resolveOrCreate(name, 0777).close();
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.linux.file.LowerFile;
 import safekit.linux.file.LowerTree;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.fuse.FuseMount;
 import safekit.linux.mount.WriteProtection;
 import safekit.linux.sys.Errno;
@@ -95,6 +96,8 @@ public final class FreedDirectories {
             if (result < 0 && result != -Errno.ENODATA && result != -Errno.EOPNOTSUPP) {
                 throw new IOException(directory + ": our mark cannot be removed: errno " + -result);
             }
+        } catch (PinnedPath.UntrustedLink _) {
+            // The link leads to another directory than the one that was replicated.
         }
     }
 }

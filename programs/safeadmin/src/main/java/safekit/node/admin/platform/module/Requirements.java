@@ -2,6 +2,7 @@ package safekit.node.admin.platform.module;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.service.Mode;
 import safekit.core.ha.script.Family;
 import safekit.linux.file.LowerTree;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.file.SecurityLabel;
 import safekit.linux.fuse.FuseMount;
 import safekit.linux.mount.Machine;
@@ -33,13 +35,11 @@ public final class Requirements {
 
     /** The reason why a configured module cannot start now; empty when it can. */
     public static String unmet(ModuleHome module, ModuleConfig config) throws IOException {
-        String file = module.safeconf().toString();
-        for (Finding finding : directories(file, config)) {
-            if (finding.isError()) {
-                return "%s (%s)".formatted(finding.what(), finding.howToCorrect());
-            }
+        String unmet = unmetByDirectories(module, config);
+        if (!unmet.isEmpty()) {
+            return unmet;
         }
-        for (Finding finding : scripts(file, config, module.userBin())) {
+        for (Finding finding : scripts(module.safeconf().toString(), config, module.userBin())) {
             return "%s (%s)".formatted(finding.what(), finding.howToCorrect());
         }
         ScriptFormats.Defect defect = new ScriptFormats(module.userBin(), config).ofStartScripts();
@@ -47,6 +47,17 @@ public final class Requirements {
                 ? ""
                 : "%s (safekit config -m %s says how to correct it)"
                         .formatted(defect.what(), module.name());
+    }
+
+    /** The reason why its directories cannot be replicated now; empty when they can. */
+    public static String unmetByDirectories(ModuleHome module, ModuleConfig config)
+            throws IOException {
+        for (Finding finding : directories(module.safeconf().toString(), config)) {
+            if (finding.isError()) {
+                return "%s (%s)".formatted(finding.what(), finding.howToCorrect());
+            }
+        }
+        return "";
     }
 
     /** Finds start scripts that would be skipped silently because they are not executable. */
@@ -102,7 +113,18 @@ public final class Requirements {
             }
             // A dead mount of the product cannot be looked at.
             boolean covered = mounts.top(directory) != null;
-            if (!covered && Files.isSymbolicLink(directory) && !Files.exists(directory)) {
+            Path real;
+            try {
+                real = covered ? directory : realDirectory(directory);
+            } catch (PinnedPath.UntrustedLink link) {
+                findings.error(
+                        replicated.source().of("dir"),
+                        String.valueOf(link.getMessage()),
+                        "that account could make SafeKit cover or replace any directory",
+                        "if you know that link, write the real path in dir; otherwise put the directory back");
+                continue;
+            }
+            if (real == null && Files.isSymbolicLink(directory) && !Files.exists(directory)) {
                 Path target =
                         directory.resolveSibling(Files.readSymbolicLink(directory)).normalize();
                 findings.error(
@@ -113,7 +135,7 @@ public final class Requirements {
                         "mount or create that directory, and write dir=\"%s\"".formatted(target));
                 continue;
             }
-            if (!covered && !Files.isDirectory(directory)) {
+            if (real == null) {
                 findings.error(
                         replicated.source().of("dir"),
                         "the replicated directory %s does not exist".formatted(directory),
@@ -121,7 +143,6 @@ public final class Requirements {
                         "mkdir " + directory);
                 continue;
             }
-            Path real = covered ? directory : directory.toRealPath();
             if (!real.equals(directory)) {
                 findings.error(
                         replicated.source().of("dir"),
@@ -143,6 +164,23 @@ public final class Requirements {
             files(findings, replicated, real);
         }
         return findings.inReadingOrder();
+    }
+
+    /** Null if no directory can be found there. */
+    private static @Nullable Path realDirectory(Path directory) throws PinnedPath.UntrustedLink {
+        try (PinnedPath pinned = PinnedPath.open(directory)) {
+            return pinned.status().isDirectory() ? pinned.realPath() : null;
+        } catch (PinnedPath.UntrustedLink link) {
+            throw link;
+        } catch (IOException missing) {
+            return null;
+        }
+    }
+
+    /** Every user of a plain directory can give a file the image's name, but not set the mark. */
+    public static boolean holdsImage(PinnedPath directory) throws IOException {
+        return directory.hasAttribute(Image.MARK)
+                && Files.exists(directory.path().resolve(Image.FILE), LinkOption.NOFOLLOW_LINKS);
     }
 
     private static void images(Findings findings, ModuleConfig config) {
@@ -180,14 +218,15 @@ public final class Requirements {
         if (top != null && top.type().equals(FuseMount.TYPE)) {
             return;
         }
-        if (!replicated.hasImage() && Files.exists(directory.resolve(Image.FILE))) {
-            findings.error(
-                    replicated.source().of("dir"),
-                    "%s holds an image, but is configured without one".formatted(directory),
-                    "the application would not find its files",
-                    "put the attribute image back, or see images.md of the manual");
-        }
-        try (LowerTree tree = LowerTree.open(directory)) {
+        try (PinnedPath pinned = PinnedPath.open(directory);
+                LowerTree tree = LowerTree.open(pinned.path(), directory)) {
+            if (!replicated.hasImage() && holdsImage(pinned)) {
+                findings.error(
+                        replicated.source().of("dir"),
+                        "%s holds an image, but is configured without one".formatted(directory),
+                        "the application would not find its files",
+                        "put the attribute image back, or see images.md of the manual");
+            }
             for (String subvolume : ReplicatedSubvolumes.below(replicated, tree)) {
                 findings.error(
                         replicated.source().of("dir"),

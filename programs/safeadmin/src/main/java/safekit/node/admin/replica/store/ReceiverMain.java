@@ -1,10 +1,14 @@
 package safekit.node.admin.replica.store;
 
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStreamReader;
+import java.io.Writer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import safekit.core.replication.replica.PointRetention;
@@ -31,8 +35,8 @@ public final class ReceiverMain {
     private ReceiverMain() {}
 
     /**
-     * The arguments are SAFE, SAFEVAR and a {@link Receivers.Order}. It prints {@link #READY} or an
-     * error.
+     * The arguments are SAFE and SAFEVAR, and the first line of the input is a {@link
+     * Receivers.Order}. It prints {@link #READY} or an error.
      */
     public static void main(String[] arguments) throws IOException {
         Thread.setDefaultUncaughtExceptionHandler(
@@ -41,11 +45,15 @@ public final class ReceiverMain {
                     Runtime.getRuntime().halt(1);
                 });
         try {
+            var input =
+                    new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             start(
                     Home.of(Path.of(arguments[0]), arguments[1]),
-                    Json.read(Receivers.Order.class, arguments[2]));
+                    Json.read(
+                            Receivers.Order.class,
+                            Objects.requireNonNullElse(input.readLine(), "")));
             System.out.println(READY);
-            System.in.transferTo(OutputStream.nullOutputStream());
+            input.transferTo(Writer.nullWriter());
         } catch (IOException e) {
             System.out.println(e.getMessage());
         }

@@ -48,12 +48,16 @@ public final class Receivers {
         }
         stop(module);
         var command = new ArrayList<>(Launcher.replicatingJava(ReceiverMain.class.getName()));
-        command.addAll(List.of(home.safe().toString(), home.var().toString(), Json.write(order)));
+        command.addAll(List.of(home.safe().toString(), home.var().toString()));
         Process process =
                 new ProcessBuilder(OomProtection.unprotected(command))
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
         running.put(module, new Running(order, process));
+        // Every user can read the arguments, and the plan's macros can be passwords.
+        process.getOutputStream()
+                .write((Json.write(order) + "\n").getBytes(StandardCharsets.UTF_8));
+        process.getOutputStream().flush();
         BufferedReader output = process.inputReader(StandardCharsets.UTF_8);
         String answer =
                 Poll.until(TIMEOUT, POLL, () -> output.ready() || !process.isAlive())

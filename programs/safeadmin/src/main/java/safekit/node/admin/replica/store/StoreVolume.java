@@ -2,6 +2,7 @@ package safekit.node.admin.replica.store;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import safekit.api.Problem.Code;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.file.VolumeSpace;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountCalls;
@@ -41,6 +43,13 @@ public record StoreVolume(Path root) {
      */
     public void prepare(@Nullable Integer gibibytes) throws IOException, CommandFailed {
         requireBtrfs();
+        // btrfs and mount take paths. A store of an earlier release can still be enlarged.
+        PinnedPath.Writer writer = PinnedPath.otherWriter(root).orElse(null);
+        if (writer != null && !isInUse()) {
+            throw new CommandFailed(Code.CONFLICT, "the store cannot be in " + root)
+                    .because(writer.toString())
+                    .advise("with --store, choose a directory that only root can change");
+        }
         Path parent = Files.createDirectories(FileTree.parent(root));
         CommandFailed.require(
                 parent.toRealPath().equals(parent),
@@ -60,6 +69,14 @@ public record StoreVolume(Path root) {
         }
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
         new PointStore(root).initialize();
+    }
+
+    private boolean isInUse() throws IOException {
+        try (PinnedPath store = PinnedPath.open(root)) {
+            return store.isPrivate() && new PointStore(store.path()).exists();
+        } catch (NoSuchFileException none) {
+            return false;
+        }
     }
 
     private static void requireBtrfs() throws IOException, CommandFailed {
