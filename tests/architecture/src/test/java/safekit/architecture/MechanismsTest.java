@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -91,6 +94,87 @@ class MechanismsTest {
                         "SnmpFeature",
                         // safenotif makes no native calls.
                         "SpoolFiles");
+    }
+
+    /** It follows every link, also one that the application's account has placed. */
+    @Test
+    void links_are_resolved_by_pinned_path() {
+        assertThat(usersOf("Path.toRealPath|File.getCanonical(Path|File)", PRODUCT))
+                .containsOnly(
+                        // Only root can change these paths: SafeKit's own, units and devices.
+                        "ApplicationLog",
+                        "CopyOnWriteView",
+                        "ModuleContexts",
+                        "ResolvedService",
+                        "WatchdogDriver",
+                        // They only compare the result, in order to refuse something.
+                        "NewDirectory",
+                        "OpenPaths",
+                        "PointTransfer",
+                        "QuarantineHandlers",
+                        "StoreVolume",
+                        // They report where an application's files are, and change nothing.
+                        "FileSurvey",
+                        "Findings",
+                        "ModuleDataHandlers",
+                        "ServiceInspector",
+                        "ServiceTemplate",
+                        "StandbyFiles",
+                        // They name what is mounted in the namespaces of a sandbox.
+                        "SandboxMounts",
+                        "SandboxService");
+    }
+
+    /** By path, the owner of any parent directory could have root change another file. */
+    @Test
+    void owners_and_modes_are_set_through_descriptors() {
+        String byPath =
+                "Files.set(Attribute|Owner|PosixFilePermissions)"
+                        + "|\\w*FileAttributeView.set(Owner|Group|Permissions)"
+                        + "|FileOwnerAttributeView.setOwner|File.set(Readable|Writable|Executable)";
+        assertThat(usersOf(byPath, PRODUCT))
+                .containsOnly(
+                        // Helpers for SafeKit's own files.
+                        "DurableFile",
+                        "FileTree",
+                        "PrivateFile",
+                        // Their files are in directories of root, below SAFEVAR or /run.
+                        "ClusterFileHandlers",
+                        "Collector",
+                        "EntryStore",
+                        "GatewaySocket",
+                        "LocalServer",
+                        "Quarantines",
+                        "SnmpFeature",
+                        "SocketGroup",
+                        // Whoever can change a module's files can run its scripts as root anyway.
+                        "EditableFiles",
+                        "ModuleArchive",
+                        // It gives a new file to the administrator who has named it.
+                        "ExportedFile",
+                        // It refuses a new store whose path another account can change.
+                        "StoreVolume");
+    }
+
+    /** The programs resolve their paths again, and follow links. */
+    @Test
+    void mounts_are_made_by_mount_calls() throws IOException {
+        Pattern call =
+                Pattern.compile("[(,]\\s*\"(u?mount2?|\\w+_mount|losetup|chown|chmod)\"\\s*,");
+        var users = new TreeSet<String>();
+        for (Path file : TidyTest.sources()) {
+            if (file.toString().matches(".*/(libraries|programs)/[^/]+/src/main/.*")
+                    && call.matcher(Files.readString(file)).find()) {
+                users.add(String.valueOf(file.getFileName()).replace(".java", ""));
+            }
+        }
+        assertThat(users)
+                .containsOnly(
+                        "MountCalls",
+                        // It calls chmod(2) only on /proc/self/fd/N.
+                        "AttributeCalls",
+                        // It refuses a new store whose path another account can change.
+                        "StoreVolume");
     }
 
     @Test

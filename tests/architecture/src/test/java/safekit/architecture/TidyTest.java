@@ -173,7 +173,7 @@ class TidyTest {
         return line.matches(".*\\b(class|interface|enum|record)\\b .*");
     }
 
-    private static List<Path> sources() throws IOException {
+    static List<Path> sources() throws IOException {
         List<Path> all = new ArrayList<>();
         for (String directory : List.of("libraries", "programs", "tests")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(directory))) {
