@@ -26,19 +26,19 @@ overlay       fails    /srv/app                                    .
 END
 }
 
-as_nobody() { setpriv --reuid nobody --regid nogroup --clear-groups "$@"; }
-decoy_state() { find /opt/decoy -printf '%p %U %G %m %s %T@\n' -type f -exec cksum {} + && findmnt -n -o TARGET | sed -n /decoy/p; }
+tools_as_nobody() { setpriv --reuid nobody --regid nogroup --clear-groups "$@"; }
+tools_decoy() { find /run/root/decoy -printf '%p %U %G %m %s %T@\n' -type f -exec cksum {} + && findmnt -n -o TARGET | sed -n /decoy/p; }
 
 # The decoy has the same names as the account's files, so that a tool that follows a link finds something.
 tools_lay_out() {
     mount -t tmpfs -o mode=755 tmpfs /srv
-    mount -t tmpfs -o mode=755 tmpfs /opt
-    mkdir -p /srv/app/{conf,bin,data} /opt/decoy/data
+    mkdir -p /run/root && mount -t tmpfs -o mode=755 tmpfs /run/root
+    mkdir -p /srv/app/{conf,bin,data} /run/root/decoy/data
     echo public | tee /srv/app/{conf/settings,bin/tool} >/dev/null
-    echo DECOY-TEXT | tee /opt/decoy/{settings,data/file} >/dev/null
+    echo DECOY-TEXT | tee /run/root/decoy/{settings,data/file} >/dev/null
     chown -R nobody:nogroup /srv/app
     chown nobody /srv
-    chmod 700 /opt/decoy
+    chmod 700 /run/root/decoy
 }
 
 # A link among the names of SafeKit is planted while the image is in use.
@@ -47,15 +47,15 @@ tools_make_image() {
     echo own >/srv/content/file
     echo planted >/srv/content/safekit-image.ext4
     case $path in
-    /srv/app/data/safekit-image.*) ln -s "/opt/decoy/$target" "/srv/content/${path##*/}" && path='' ;;
+    /srv/app/data/safekit-image.*) ln -s "/run/root/decoy/$target" "/srv/content/${path##*/}" && path='' ;;
     *.renamed) touch "/srv/content/${path##*/}" ;;
     esac
     chown -hR nobody:nogroup /srv/content
     mkfs.ext4 -q -d /srv/content -E root_owner=65534:65534 /srv/app/data/safekit-image.ext4 8M >/dev/null
-    mkfs.ext4 -q -d /opt/decoy/data /opt/image 2M >/dev/null
-    mv /opt/image /opt/decoy/data/safekit-image.ext4
+    mkfs.ext4 -q -d /run/root/decoy/data /run/root/image 2M >/dev/null
+    mv /run/root/image /run/root/decoy/data/safekit-image.ext4
     chown root /srv/app/data
-    setfattr -n trusted.safekit-image -v 1 /srv/app/data /opt/decoy/data
+    setfattr -n trusted.safekit-image -v 1 /srv/app/data /run/root/decoy/data
 }
 
 tools_release() { # directories with an image
@@ -63,66 +63,66 @@ tools_release() { # directories with an image
     RELEASE_DIRECTORIES=/srv/app/data RELEASE_IMAGES=${1:-} timeout 10 "$SAFEBIN/release" apply run
 }
 
-prepare_send() { :; }
-run_send() {
+tools_prepare_send() { :; }
+tools_run_send() {
     "$SAFEBIN/copy-files" pack /run/copy.tgz <<<'file /srv/app/conf/settings' &&
         tar -xzOf /run/copy.tgz ./files.tar | tr -d '\0'
 }
 
-prepare_receive() {
+tools_prepare_receive() {
     "$SAFEBIN/copy-files" pack /run/copy.tgz <<<'file /srv/app/conf/settings'
     echo older >/srv/app/conf/settings
 }
-run_receive() { "$SAFEBIN/copy-files" unpack /run/copy.tgz /opt/saved && find /opt/saved -type f -exec cat {} +; }
+tools_run_receive() { "$SAFEBIN/copy-files" unpack /run/copy.tgz /run/root/saved && find /run/root/saved -type f -exec cat {} +; }
 
 # Only /srv/app is searched, so that no file of this machine changes. The decoy has the same group.
-prepare_setids() {
+tools_prepare_setids() {
     groupadd -g 47101 app
-    chgrp 47101 /srv/app/conf/settings /srv/app/bin/tool /opt/decoy/settings
+    chgrp 47101 /srv/app/conf/settings /srv/app/bin/tool /run/root/decoy/settings
     chmod 2777 /srv/app/bin/tool
     stand_in tools/findmnt </dev/null
     stand_in tools/find <<<'shift; exec /usr/bin/find /srv/app "$@"'
 }
-run_setids() { SAFEVAR=$SAFEUSERVAR "$SAFEBIN/setids" group:app:47102; }
+tools_run_setids() { SAFEVAR=$SAFEUSERVAR "$SAFEBIN/setids" group:app:47102; }
 
 # The account also locks everything of the module that it can open.
-prepare_release() {
+tools_prepare_release() {
     local file
     tools_release >/dev/null
     for file in "$SAFEUSERCONF" "$SAFEUSERVAR" /run/safekit-release-*; do
-        if as_nobody test -r "$file"; then exec {file}<"$file" && as_nobody flock "$file"; fi
+        if tools_as_nobody test -r "$file"; then exec {file}<"$file" && tools_as_nobody flock "$file"; fi
     done
 }
-run_release() { tools_release; }
+tools_run_release() { tools_release; }
 
-prepare_release_image() { tools_make_image; }
-run_release_image() { tools_release /srv/app/data && grep -rh '' /srv/app/data && grep -qx own /srv/app/data/file; }
+tools_prepare_release_image() { tools_make_image; }
+tools_run_release_image() { tools_release /srv/app/data && grep -rh '' /srv/app/data && grep -qx own /srv/app/data/file; }
 
 # A bind mount stands in for the replicated file system, so findmnt must call it that.
-prepare_recover() {
+tools_prepare_recover() {
     tools_make_image
     echo hidden >/srv/app/data/hidden
     mount --bind /srv/app/data /srv/app/data
     mount -o loop /srv/app/data/safekit-image.ext4 /srv/app/data
-    mount --bind /opt/decoy/data /opt/decoy/data
+    mount --bind /run/root/decoy/data /run/root/decoy/data
     stand_in tools/findmnt <<<'/usr/bin/findmnt "$@" | sed s/^tmpfs$/fuse.safekit/'
 }
-run_recover() { "$SAFEBIN/image" recover /srv/app/data && grep -rx hidden /srv/app*/data/safekit-recovered.*; }
+tools_run_recover() { "$SAFEBIN/image" recover /srv/app/data && grep -rx hidden /srv/app*/data/safekit-recovered.*; }
 
-prepare_overlay() { :; }
-run_overlay() { "$SAFEBIN/maintenance-run" --overlays /opt/overlays /srv/app/data true; }
+tools_prepare_overlay() { :; }
+tools_run_overlay() { "$SAFEBIN/maintenance-run" --overlays /run/root/overlays /srv/app/data true; }
 
 # With a + after its name, the account acts after the program.
 tools_row() { # as in the table
     local tool=$1 expected=$2 path=$3 target=$4 program=${5:-} pattern=${6:-} result=succeeds output before
     mkdir "$SAFE/tools"
     tools_lay_out
-    "prepare_$tool"
+    "tools_prepare_$tool"
     stand_in tools/plant <<END
 touch /run/planted
 for each in $path; do
     setpriv --reuid nobody --regid nogroup --clear-groups sh -c '/usr/bin/mv -T "\$0" "\$0.moved"; ln -s "\$1" "\$0"' \\
-        "\$each" /opt/decoy/$target || true
+        "\$each" /run/root/decoy/$target || true
 done 2>/dev/null
 END
     local plant="case \$* in $pattern) [ -e /run/planted ] || $SAFE/tools/plant ;; esac"
@@ -131,9 +131,9 @@ END
     *+) stand_in "tools/${program%+}" <<<"/usr/bin/${program%+} \"\$@\" || exit; $plant" ;;
     *) stand_in "tools/$program" <<<"$plant; exec /usr/bin/$program \"\$@\"" ;;
     esac
-    before=$(decoy_state)
-    output=$(PATH=$SAFE/tools:$PATH "run_$tool" 2>&1) || result=fails
-    [ "$(decoy_state)" = "$before" ] || fail "the decoy has changed: $(diff <(echo "$before") <(decoy_state))"
+    before=$(tools_decoy)
+    output=$(PATH=$SAFE/tools:$PATH "tools_run_$tool" 2>&1) || result=fails
+    [ "$(tools_decoy)" = "$before" ] || fail "the decoy has changed: $(diff <(echo "$before") <(tools_decoy))"
     [[ $output != *DECOY-TEXT* ]] || fail "the decoy has been read"
     [ -e /run/planted ] || fail "the tool has not called $program $pattern: $output"
     [ $result = "$expected" ] || fail "the tool $result: $output"
@@ -144,7 +144,7 @@ test_untrusted_tools() {
     while read -ra row; do
         # Not in a condition, where set -e would have no effect.
         (
-            trap 'umount -R -l /srv /opt; rm -rf "$SAFE/tools" /run/planted; groupdel app 2>/dev/null || true' EXIT
+            trap 'umount -R -l /srv /run/root; rm -rf "$SAFE/tools" /run/planted; groupdel app 2>/dev/null || true' EXIT
             tools_row "${row[@]}" </dev/null
         ) &
         wait $! && status=0 || status=$?
@@ -204,10 +204,10 @@ test_untrusted_logins_stay_expired() {
 test_untrusted_set_id_bits_survive_setids_and_stay_off_in_overlays() {
     mkdir "$SAFE/tools"
     tools_lay_out
-    prepare_setids
-    PATH=$SAFE/tools:$PATH:. run_setids
+    tools_prepare_setids
+    PATH=$SAFE/tools:$PATH:. tools_run_setids
     prints '^47102 2777 1 47102 644 1 tool$' sh -c 'echo $(stat -c "%g %a %h" /srv/app/bin/tool /srv/app/conf/settings; ls -A /srv/app/bin)'
     mount -t tmpfs -o ro,nosuid,nodev,noexec tmpfs /srv/app/data
-    prints '^overlay rw,nosuid,nodev,noexec' "$SAFEBIN/maintenance-run" --overlays /opt/overlays /srv/app/data \
+    prints '^overlay rw,nosuid,nodev,noexec' "$SAFEBIN/maintenance-run" --overlays /run/root/overlays /srv/app/data \
         sh -c 'findmnt -n -r -o FSTYPE,VFS-OPTIONS -M /srv/app/data | tail -n 1'
 }
