@@ -44,10 +44,10 @@ final class ReleasedTemplates {
         }
     }
 
-    /** A published template's own files, and the scripts that all of them share. */
+    /** A published template's own files, and the shared scripts of the servers. */
     static TemplateFiles current(String name) throws IOException {
         var files = new TreeMap<String, String>();
-        for (String layer : List.of("application", name)) {
+        for (String layer : List.of("application", "unit", name)) {
             Path directory = ROOT.resolve("templates").resolve(layer);
             for (Path file : FileTree.files(directory)) {
                 files.put(
