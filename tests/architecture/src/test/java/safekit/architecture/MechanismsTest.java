@@ -114,12 +114,8 @@ class MechanismsTest {
                         "QuarantineHandlers",
                         "StoreVolume",
                         // They report where an application's files are, and change nothing.
-                        "FileSurvey",
                         "Findings",
                         "ModuleDataHandlers",
-                        "ServiceInspector",
-                        "ServiceTemplate",
-                        "StandbyFiles",
                         // They name what is mounted in the namespaces of a sandbox.
                         "SandboxMounts",
                         "SandboxService");
