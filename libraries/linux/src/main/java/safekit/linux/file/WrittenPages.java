@@ -17,8 +17,9 @@ import safekit.linux.sys.ResourceLimits;
  * have followed it.
  *
  * <p>All calls are hints, whose failure only leaves pages in the cache. None may wait for
- * writeback: that would consume a disk error, which the application's next fsync must report.
- * Thread-safe.
+ * writeback: that would consume a disk error, which the application's next fsync must report. So a
+ * page that could not be written is evicted too, and {@link LostWrites} fails the reads of its
+ * file. Thread-safe.
  */
 public final class WrittenPages {
     private static final long BATCH_BYTES = 16 << 20;

@@ -57,6 +57,7 @@ final class Dispatch {
             case FuseOpcode.GETATTR -> attributes.attributes(x);
             case FuseOpcode.SETATTR -> attributes.setAttributes(x);
             case FuseOpcode.OPEN -> files.open(x);
+            case FuseOpcode.FLUSH -> files.flush(x);
             case FuseOpcode.RELEASE, FuseOpcode.RELEASEDIR -> files.release(x);
             case FuseOpcode.OPENDIR -> directories.open(x);
             case FuseOpcode.READDIR -> directories.read(x);
@@ -90,7 +91,7 @@ final class Dispatch {
             case FuseOpcode.GETXATTR -> attributes.extended(x);
             case FuseOpcode.LISTXATTR -> attributes.extendedNames(x);
             case FuseOpcode.REMOVEXATTR -> attributes.removeExtended(x);
-            // The kernel remembers this answer and does without, or does it itself: FLUSH, ACCESS,
+            // The kernel remembers this answer and does without, or does it itself: ACCESS,
             // COPY_FILE_RANGE, STATX, POLL, BMAP, IOCTL (ENOTTY for the application).
             default -> -Errno.ENOSYS;
         };

@@ -74,14 +74,19 @@ record FileRequests(MountState served) {
         if (canMap(x.request.intAt(0))) {
             served.mappable.opened(file.inode());
         }
+        if (served.options.writeback()
+                && (x.request.intAt(0) & OpenFlags.ACCESS_MODE) != OpenFlags.READ_ONLY) {
+            served.closeErrors.openedForWriting(file.inode(), descriptor);
+        }
         int backing = Backings.NONE;
         if (served.backings.possible()
                 && !served.sink.replicates(file.inode(), file.generation())) {
             backing = served.backings.open(file.inode(), descriptor);
         }
         boolean direct = (x.request.intAt(0) & OpenFlags.DIRECT) != 0 && backing == Backings.NONE;
-        int cache = served.cacheModes.opened(file.inode(), direct) ? UNCACHED : KEEP_CACHE;
-        if (backing == Backings.NONE && (direct || cache == KEEP_CACHE) && served.ownsCache()) {
+        boolean uncached = served.cacheModes.opened(file.inode(), direct);
+        int cache = uncached ? UNCACHED : served.cacheModes.isStale(file.inode()) ? 0 : KEEP_CACHE;
+        if (backing == Backings.NONE && (direct || !uncached) && served.ownsCache()) {
             int _ = Files.disableReadahead(descriptor); // The mount reads ahead itself.
         }
         x.answer.open(offset, descriptor, backing == Backings.NONE ? cache : PASSTHROUGH, backing);
@@ -99,6 +104,8 @@ record FileRequests(MountState served) {
             served.mappable.closed(inode);
         }
         served.cacheModes.closed(inode);
+        served.closeErrors.closed(inode, descriptor);
+        served.lostWrites.closed(descriptor);
         served.backings.close(descriptor);
         served.openFiles.close(descriptor);
     }
@@ -138,6 +145,10 @@ record FileRequests(MountState served) {
             return -Errno.EINVAL;
         }
         int count = LowerFile.read(descriptor, x.answer.body(), size, offset);
+        served.cacheModes.read(served.inode(x.request.node()));
+        if (served.ownsCache() && mayBeOutdated(x, descriptor)) {
+            return -Errno.EIO;
+        }
         // An append would have to read the partial page at the end of the file again.
         int wholePages = count & -PAGE_BYTES;
         if (wholePages <= 0 || !served.ownsCache()) {
@@ -147,6 +158,31 @@ record FileRequests(MountState served) {
         // If the file was closed meanwhile, this hint fails or hits another file, harmlessly.
         int _ = Files.forgetCached(descriptor, offset, wholePages);
         return Exchange.ANSWERED;
+    }
+
+    /**
+     * Whether the file that was just read has lost a write. The sink hears of a new loss as a sync
+     * that has failed, so that it need not wait for one.
+     */
+    private boolean mayBeOutdated(Exchange x, int descriptor) {
+        InodeId file = served.file(x.request.node());
+        if (!served.lostWrites.check(file, descriptor)) {
+            return served.lostWrites.affects(file);
+        }
+        x.beginData(Change.Kind.SYNC, file.inode(), file.generation());
+        if (x.before() == 0) {
+            x.commitPart(-Errno.EIO);
+        }
+        return true;
+    }
+
+    /** Answers a {@code close}. After ENOSYS, the kernel no longer asks. */
+    int flush(Exchange x) {
+        if (!served.options.writeback()) {
+            return -Errno.ENOSYS;
+        }
+        int descriptor = served.openFiles.of(x.request.longAt(0));
+        return -served.closeErrors.of(served.inode(x.request.node()), descriptor);
     }
 
     int allocate(Exchange x) {

@@ -1,10 +1,13 @@
 package safekit.linux.fuse;
 
+import safekit.linux.file.CloseErrors;
 import safekit.linux.file.InodeId;
+import safekit.linux.file.LostWrites;
 import safekit.linux.file.LowerTree;
 import safekit.linux.file.WrittenPages;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
+import safekit.linux.sys.OpenFlags;
 import safekit.linux.sys.RefusedRequest;
 import safekit.linux.sys.ResourceLimits;
 
@@ -31,7 +34,10 @@ final class MountState {
     final Locks locks = new Locks();
     final Appends appends = new Appends();
     final ReplyPool replies = new ReplyPool();
+    final LostWrites lostWrites = new LostWrites();
+    final CloseErrors closeErrors = new CloseErrors();
     final WrittenPages writtenPages;
+    private int syncDescriptor = -Errno.EBADF;
 
     MountState(LowerTree tree, ChangeSink sink, FuseOptions options) {
         this.tree = tree;
@@ -92,8 +98,31 @@ final class MountState {
         return descriptor < 0 ? descriptor : Math.min(Files.close(descriptor), 0);
     }
 
+    /** Lowers the kernel's lookup count of a node. */
+    void forget(long node, long times) {
+        inodes.forget(node, times);
+        if (inodes.generation(node) < 0) {
+            cacheModes.forgotten(node);
+        }
+    }
+
+    /**
+     * The descriptor for the application's syncfs, or a negated errno. The kernel reports a lost
+     * write once to each descriptor, and the tree's own must keep it for the next checkpoint.
+     */
+    synchronized int syncDescriptor() {
+        if (syncDescriptor < 0) {
+            syncDescriptor = tree.open(tree.root(), OpenFlags.DIRECTORY);
+        }
+        return syncDescriptor;
+    }
+
     /** Closes everything that is open; all workers have ended. */
-    void close() {
+    synchronized void close() {
+        if (syncDescriptor >= 0) {
+            Files.close(syncDescriptor);
+            syncDescriptor = -Errno.EBADF;
+        }
         openFiles.closeAll();
         inodes.close();
     }

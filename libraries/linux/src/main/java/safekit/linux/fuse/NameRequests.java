@@ -36,7 +36,7 @@ final class NameRequests {
     }
 
     int forget(Exchange x) {
-        served.inodes.forget(x.request.node(), x.request.longAt(0));
+        served.forget(x.request.node(), x.request.longAt(0));
         return Exchange.ANSWERED;
     }
 
@@ -44,7 +44,7 @@ final class NameRequests {
         int count = x.request.intAt(0);
         for (int i = 0; i < count; i++) {
             long node = x.request.longAt(8 + 16 * i);
-            served.inodes.forget(node, x.request.longAt(16 + 16 * i));
+            served.forget(node, x.request.longAt(16 + 16 * i));
         }
         return Exchange.ANSWERED;
     }

@@ -64,6 +64,10 @@ final class Negotiation {
     private static void extended(Exchange x, MountState served, long at) {
         int offered = x.request.intAt(FLAGS_2);
         int taken = offered & HAS_SYNCFS;
+        if (taken != 0 && served.ownsCache()) {
+            // Opened now, it also gets the errors that a checkpoint sees first.
+            int _ = served.syncDescriptor();
+        }
         if ((offered & DIRECT_IO_ALLOW_MMAP) != 0 && !served.options.writeback()) {
             taken |= DIRECT_IO_ALLOW_MMAP;
             served.cacheModes.enable();

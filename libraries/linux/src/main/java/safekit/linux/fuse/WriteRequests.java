@@ -2,6 +2,7 @@ package safekit.linux.fuse;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import safekit.linux.file.CloseErrors;
 import safekit.linux.file.InodeId;
 import safekit.linux.file.LowerFile;
 import safekit.linux.sys.Errno;
@@ -22,6 +23,20 @@ final class WriteRequests {
     private final AtomicLong directBytes = new AtomicLong();
     private final MountState served;
     private final FileRequests files;
+
+    /** The sink may fail a write that has succeeded below. */
+    private record WritebackReply(Reply reply, CloseErrors errors, long inode) implements Reply {
+        @Override
+        public void send() {
+            reply.send();
+        }
+
+        @Override
+        public void fail(int errno) {
+            errors.writeFailed(inode, errno);
+            reply.fail(errno);
+        }
+    }
 
     WriteRequests(MountState served, FileRequests files) {
         this.served = served;
@@ -70,12 +85,18 @@ final class WriteRequests {
                 refused = x.before();
             }
             if (refused != 0) {
+                noteForClose(flags, inode, refused);
                 return -refused;
             }
             long count = writeBelow(x, descriptor, data);
             served.appends.written(x.request.node(), x.change.offset + count);
             // After a short write the application learns how much, and the sink that it failed.
             int errno = count < 0 ? (int) -count : count < size ? Errno.ENOSPC : 0;
+            if (isWriteback(flags)) {
+                noteForClose(flags, inode, errno);
+                Reply reply = x.prepare(count < 0 ? (int) count : WRITE_ANSWER);
+                return x.commit(errno, new WritebackReply(reply, served.closeErrors, inode));
+            }
             // The kernel follows an O_DSYNC write with an fsync, unless the file is uncached.
             if (count < 0 || syncFlags == 0 || !served.cacheModes.uncached(inode)) {
                 return x.commit(errno, count < 0 ? (int) count : WRITE_ANSWER);
@@ -86,6 +107,17 @@ final class WriteRequests {
             lock.unlock();
         }
         return syncWritten(x, descriptor, syncFlags == OpenFlags.DATA_SYNC, joined);
+    }
+
+    /** Whether the kernel writes back what a program has long been told is written. */
+    private boolean isWriteback(int flags) {
+        return served.options.writeback() && (flags & WRITE_OF_CACHE) != 0;
+    }
+
+    private void noteForClose(int flags, long inode, int errno) {
+        if (errno != 0 && isWriteback(flags)) {
+            served.closeErrors.writeFailed(inode, errno);
+        }
     }
 
     /** Writes, and puts the count into the answer. Returns the count or a negated errno. */
@@ -104,14 +136,13 @@ final class WriteRequests {
         return cached && count >= 0 && count < size ? -Errno.ENOSPC : count;
     }
 
-    private static int syncWritten(
-            Exchange x, int descriptor, boolean dataOnly, JoinedReply reply) {
+    private int syncWritten(Exchange x, int descriptor, boolean dataOnly, JoinedReply reply) {
         int refused = beginSync(x, x.change.inode, x.change.generation, dataOnly);
         if (refused != 0) {
             reply.fail(refused);
             return Exchange.ANSWERED;
         }
-        int errno = -syncBelow(descriptor, dataOnly);
+        int errno = -syncBelow(x, descriptor, dataOnly);
         reply.note(errno);
         return x.commit(errno, reply);
     }
@@ -121,14 +152,19 @@ final class WriteRequests {
         int descriptor = served.openFiles.of(x.request.longAt(0));
         boolean dataOnly = (x.request.intAt(8) & DATA_ONLY) != 0;
         long node = x.request.node();
+        served.closeErrors.synced(served.inode(node), descriptor);
         int refused = beginSync(x, served.inode(node), served.generation(node), dataOnly);
-        return refused == 0 ? x.commit(syncBelow(descriptor, dataOnly)) : -refused;
+        return refused == 0 ? x.commit(syncBelow(x, descriptor, dataOnly)) : -refused;
     }
 
     int syncTree(Exchange x) {
+        int descriptor = served.syncDescriptor();
+        if (descriptor < 0) {
+            return descriptor;
+        }
         InodeId root = served.tree.root();
         int refused = beginSync(x, root.inode(), root.generation(), false);
-        return refused == 0 ? x.commit(served.tree.sync()) : -refused;
+        return refused == 0 ? x.commit(Files.syncFileSystem(descriptor)) : -refused;
     }
 
     private static int beginSync(Exchange x, long inode, long generation, boolean dataOnly) {
@@ -137,7 +173,9 @@ final class WriteRequests {
         return x.before();
     }
 
-    private static int syncBelow(int descriptor, boolean dataOnly) {
-        return dataOnly ? Files.syncData(descriptor) : Files.sync(descriptor);
+    private int syncBelow(Exchange x, int descriptor, boolean dataOnly) {
+        int result = dataOnly ? Files.syncData(descriptor) : Files.sync(descriptor);
+        var file = new InodeId(x.change.inode, x.change.generation);
+        return served.lostWrites.synced(file, descriptor, result);
     }
 }

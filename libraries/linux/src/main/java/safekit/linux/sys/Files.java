@@ -28,7 +28,9 @@ public final class Files {
     private static final MethodHandle LSEEK = Native.function("lseek", 3);
     private static final MethodHandle IOCTL = Native.function("ioctl", 3);
 
+    private static final int SYNC_FILE_RANGE_WAIT_BEFORE = 1;
     private static final int SYNC_FILE_RANGE_WRITE = 2;
+    private static final long BEYOND_ALL_DATA = 1L << 62;
     private static final int RANDOM_ACCESS = 1;
     private static final int WILL_NEED = 3;
     private static final int DO_NOT_NEED = 4;
@@ -83,6 +85,15 @@ public final class Files {
      */
     public static int startWriteback(int descriptor, long offset, long length) {
         return Call.toInt(SYNC_FILE_RANGE, descriptor, offset, length, SYNC_FILE_RANGE_WRITE);
+    }
+
+    /**
+     * Returns the writeback error that a sync of this descriptor would report, without writing or
+     * waiting. The kernel does not report it again to this descriptor, or to any opened later.
+     */
+    public static int takeWritebackError(int descriptor) {
+        return Call.toInt(
+                SYNC_FILE_RANGE, descriptor, BEYOND_ALL_DATA, 1, SYNC_FILE_RANGE_WAIT_BEFORE);
     }
 
     /** Makes the whole file system durable that holds this file. */

@@ -123,6 +123,25 @@ class ProtocolTest {
         assertThat(accessed("f").equals(old)).isEqualTo(accessed("plain").equals(old));
     }
 
+    /** Until Linux 6.16 at least, sendfile can leave an old page of an uncached file. */
+    @Test
+    void the_cache_is_dropped_after_a_file_was_uncached() throws IOException {
+        kernel.ask(FuseOpcode.INIT, 0, body(7, 45, 131072, -1, -1, new byte[44]));
+        Files.writeString(directory.resolve("f"), "text");
+        long file = kernel.ask(FuseOpcode.LOOKUP, ROOT, body("f")).longAt(0);
+        long direct = kernel.ask(FuseOpcode.OPEN, file, body(OpenFlags.DIRECT, 0)).longAt(0);
+        kernel.ask(FuseOpcode.RELEASE, file, body(direct, OpenFlags.DIRECT, 0, 0L));
+
+        Answered first = kernel.ask(FuseOpcode.OPEN, file, body(0, 0));
+        assertThat(first.intAt(8)).isZero();
+        assertThat(kernel.ask(FuseOpcode.OPEN, file, body(0, 0)).intAt(8))
+                .as("while the first opening may still be in progress")
+                .isZero();
+        kernel.ask(FuseOpcode.READ, file, body(first.longAt(0), 0L, 100, 0, 0L, 0, 0));
+        assertThat(kernel.ask(FuseOpcode.OPEN, file, body(0, 0)).intAt(8))
+                .isEqualTo(FileRequests.KEEP_CACHE);
+    }
+
     private Object accessed(String name) throws IOException {
         return Files.getAttribute(directory.resolve(name), "lastAccessTime");
     }

@@ -1,0 +1,56 @@
+package safekit.linux.file;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import safekit.linux.sys.Errno;
+import safekit.linux.sys.Files;
+
+/**
+ * Finds the files below a mount whose reads may return old data. A page that the disk has failed to
+ * write counts as clean, so it is evicted like any other, and then read from the disk again.
+ *
+ * <p>The kernel records the error before the page can be evicted, so a check after a read misses
+ * none. The check consumes the error, which is therefore kept here for the application's next sync.
+ * Thread-safe.
+ */
+public final class LostWrites {
+    /** The descriptors whose error was consumed, until they are synced or closed. */
+    private final Map<Integer, InodeId> consumed = new ConcurrentHashMap<>();
+
+    /** The files whose error no sync has reported. */
+    private final Set<InodeId> unreported = ConcurrentHashMap.newKeySet();
+
+    public LostWrites() {}
+
+    /** Checks a descriptor that has just been read. Returns whether it has a new error. */
+    public synchronized boolean check(InodeId file, int descriptor) {
+        int result = Files.takeWritebackError(descriptor);
+        // A sandbox may lack or forbid the call.
+        if (result == 0 || result == -Errno.ENOSYS || result == -Errno.EPERM) {
+            return false;
+        }
+        consumed.put(descriptor, file);
+        unreported.add(file);
+        return true;
+    }
+
+    /**
+     * Whether reads of this file must fail. That ends once the application has had the error from a
+     * sync, or has closed the file, so that it can recover as it would on any disk.
+     */
+    public boolean affects(InodeId file) {
+        return !consumed.isEmpty() && consumed.containsValue(file);
+    }
+
+    /** Returns the result of a sync, or the error that a check has taken from it. */
+    public synchronized int synced(InodeId file, int descriptor, int result) {
+        boolean ofDescriptor = consumed.remove(descriptor) != null;
+        boolean ofFile = unreported.remove(file);
+        return result == 0 && (ofDescriptor || ofFile) ? -Errno.EIO : result;
+    }
+
+    public void closed(int descriptor) {
+        consumed.remove(descriptor);
+    }
+}

@@ -1,0 +1,50 @@
+package safekit.linux.fuse;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import safekit.linux.sys.Errno;
+
+/**
+ * With writeback, on a real mount, {@code close} is a writer's last chance to learn of an error.
+ */
+class CloseErrorsTest {
+    /** Fails each write, before it is made or afterwards. */
+    private record Full(boolean early) implements ChangeSink {
+        @Override
+        public int before(Change change) {
+            return early && change.kind == Change.Kind.WRITE ? Errno.ENOSPC : 0;
+        }
+
+        @Override
+        public void after(Change change, int errno, Reply reply) {
+            if (change.kind == Change.Kind.WRITE) {
+                reply.fail(Errno.ENOSPC);
+            } else {
+                reply.send();
+            }
+        }
+    }
+
+    private static String run(ChangeSink sink, String what) throws IOException {
+        try (var served = ServedDirectory.with(sink, FuseOptions.WRITE_THROUGH.writeback(true))) {
+            return served.python("errors.py", what, served.mounted.resolve("f").toString()).strip();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void no_other_close_takes_the_error_from_the_writer(boolean early) throws IOException {
+        assertThat(run(new Full(early), "reader_closes_first"))
+                .as("a copy of the descriptor, a reader, a later writer, the writer")
+                .isEqualTo("ENOSPC ok ok ENOSPC");
+    }
+
+    @Test
+    void a_writer_that_has_synced_again_is_not_told_twice() throws IOException {
+        assertThat(run(new Full(true), "sync_reports_first")).isEqualTo("ENOSPC ok ok");
+    }
+}
