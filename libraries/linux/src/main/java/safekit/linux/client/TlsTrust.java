@@ -14,10 +14,12 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.StandardConstants;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -102,6 +104,9 @@ public final class TlsTrust {
         var socket = (SSLSocket) tls.createSocket(open, host, open.getPort(), true);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm(nameRules);
+        if (!host.matches(".*:.*|[\\d.]*")) {
+            parameters.setServerNames(List.of(new ServerName(host.replaceFirst("\\.$", ""))));
+        }
         socket.setSSLParameters(parameters);
         socket.startHandshake();
         return socket;
@@ -115,6 +120,13 @@ public final class TlsTrust {
             return context;
         } catch (GeneralSecurityException e) {
             throw new IOException("TLS is not available: " + e.getMessage(), e);
+        }
+    }
+
+    /** By itself, Java sends no name without a dot, and its own class refuses underscores. */
+    private static final class ServerName extends SNIServerName {
+        ServerName(String host) {
+            super(StandardConstants.SNI_HOST_NAME, host.getBytes(StandardCharsets.US_ASCII));
         }
     }
 

@@ -2,6 +2,7 @@ package safekit.node.probe;
 
 import static safekit.core.diagnostics.problem.Text.phrase;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import safekit.linux.net.Interface;
@@ -20,7 +21,7 @@ final class InterfaceProbes {
     static Probe link(Host owner) {
         return () -> {
             InetAddress address = owner.address(FOR_NAME);
-            Interfaces now = Interfaces.read();
+            Interfaces now = interfaces();
             Interface owning = now.owning(address);
             Interface link = owning == null ? now.containing(address) : owning;
             if (link == null) {
@@ -34,8 +35,16 @@ final class InterfaceProbes {
     static Probe address(Host host) {
         return () -> {
             InetAddress address = host.address(FOR_NAME);
-            return Interfaces.read().owning(address) == null ? missing(address) : Probe.UP;
+            return interfaces().owning(address) == null ? missing(address) : Probe.UP;
         };
+    }
+
+    private static Interfaces interfaces() throws CannotAsk {
+        try {
+            return Interfaces.read();
+        } catch (IOException unreadable) {
+            throw new CannotAsk(unreadable);
+        }
     }
 
     private static Probe.Answer missing(InetAddress address) {

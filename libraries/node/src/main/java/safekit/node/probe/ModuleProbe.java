@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import javax.net.ssl.SSLSocketFactory;
 import safekit.core.config.module.checker.Checker;
 import safekit.linux.client.TlsTrust;
 import safekit.linux.concurrent.Deadline;
@@ -63,15 +64,17 @@ final class ModuleProbe implements Probe {
      * (PEM) are read each time, because they may be renewed.
      */
     private Socket secure(Socket open, String host) throws IOException {
+        SSLSocketFactory sockets;
         try {
             var trusted = TlsTrust.certificates(Files.readAllBytes(authorities));
             if (trusted.isEmpty()) {
                 throw new IOException(authorities + " has no certificate");
             }
-            var sockets = TlsTrust.context(trusted).getSocketFactory();
-            return TlsTrust.handshake(sockets, open, host, "HTTPS");
-        } catch (GeneralSecurityException unusable) {
-            throw new IOException(authorities + " cannot be used", unusable);
+            sockets = TlsTrust.context(trusted).getSocketFactory();
+        } catch (GeneralSecurityException | IOException unusable) {
+            throw new CannotAsk(
+                    new IOException(authorities + " has no usable CA certificate", unusable));
         }
+        return TlsTrust.handshake(sockets, open, host, "HTTPS");
     }
 }

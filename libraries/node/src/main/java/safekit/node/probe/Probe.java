@@ -4,6 +4,7 @@ import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -12,6 +13,8 @@ import java.util.Objects;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.recovery.Symptom;
+import safekit.linux.process.ScriptEnd;
+import safekit.linux.sys.CallFailed;
 
 /**
  * Tests one thing outside of the module for a checker, such as a port, a host or an interface. A
@@ -27,7 +30,7 @@ public interface Probe {
      *
      * @param epoch the start that another module reported; empty for all other probes
      * @param reason why it failed, in a few words; may be empty
-     * @param symptom how it failed; meaningless for a good answer
+     * @param symptom how it failed. A good answer has {@link Symptom#BROKEN} if it proves nothing
      */
     record Answer(boolean good, String epoch, Text reason, Symptom symptom) {
         static Answer up(String epoch) {
@@ -40,6 +43,16 @@ public interface Probe {
 
         static Answer down(Text reason, Symptom symptom) {
             return new Answer(false, "", reason, symptom);
+        }
+
+        /** The test could not be made, which is neither a success nor a failure of its target. */
+        public static Answer broken(Text reason) {
+            return down(reason, Symptom.BROKEN);
+        }
+
+        /** Whether the check itself does not work, whatever {@link #good} says. */
+        public boolean isBroken() {
+            return symptom == Symptom.BROKEN;
         }
 
         public String why() {
@@ -55,8 +68,7 @@ public interface Probe {
         try {
             return ask();
         } catch (UnknownHostException unnamed) {
-            return Answer.down(
-                    phrase("probe.name", String.valueOf(unnamed.getMessage())), Symptom.ERROR);
+            return Answer.broken(phrase("probe.name", String.valueOf(unnamed.getMessage())));
         } catch (IOException failed) {
             String reason = Objects.requireNonNullElse(failed.getMessage(), "");
             // Newer updates of Java append the name of the system call.
@@ -65,6 +77,12 @@ public interface Probe {
     }
 
     private static Symptom symptomOf(IOException failure) {
+        // A connection needs a local address and port, and a ping needs a raw socket.
+        if (failure instanceof CannotAsk
+                || failure instanceof BindException
+                || failure instanceof CallFailed) {
+            return Symptom.BROKEN;
+        }
         if (failure instanceof SocketTimeoutException
                 || failure.getCause() instanceof SocketTimeoutException) {
             return Symptom.TIMEOUT;
@@ -72,6 +90,12 @@ public interface Probe {
         return failure instanceof SocketException || failure instanceof EOFException
                 ? Symptom.REFUSED
                 : Symptom.ERROR;
+    }
+
+    /** Whether the program of a custom checker that has ended so is itself broken. */
+    static boolean couldNotRun(ScriptEnd end) {
+        return end instanceof ScriptEnd.NotStarted
+                || (end instanceof ScriptEnd.Exited(int code) && Symptom.isBrokenExit(code));
     }
 
     /**

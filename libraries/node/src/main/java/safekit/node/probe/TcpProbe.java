@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,10 @@ record TcpProbe(Checker.Target to, Host host) implements Probe {
 
     /** Connects within the limit. Reads fail after the same limit. The caller closes it. */
     Socket open(Deadline limit) throws IOException {
+        return open(to.port(), limit);
+    }
+
+    Socket open(int port, Deadline limit) throws IOException {
         List<InetAddress> addresses = host.addresses(forName(to));
         return EachAddress.connect(
                 addresses,
@@ -50,8 +55,9 @@ record TcpProbe(Checker.Target to, Host host) implements Probe {
                 (address, millis) -> {
                     var socket = new BoundedSocket(limit);
                     try {
+                        socket.create();
                         socket.connect(
-                                new InetSocketAddress(address, to.port()),
+                                new InetSocketAddress(address, port),
                                 Math.min(millis, timeoutMillis(limit)));
                         return socket;
                     } catch (IOException refused) {
@@ -69,6 +75,15 @@ record TcpProbe(Checker.Target to, Host host) implements Probe {
 
         BoundedSocket(Deadline limit) {
             this.limit = limit;
+        }
+
+        /** Otherwise a lack of descriptors would look like a refused connection. */
+        void create() throws CannotAsk {
+            try {
+                setSoTimeout(0);
+            } catch (SocketException exhausted) {
+                throw new CannotAsk(exhausted);
+            }
         }
 
         @Override

@@ -92,7 +92,7 @@ public record Userlogs(ModuleHome module) {
     }
 
     /** The end of what was written after this offset, or why that cannot be read. */
-    static String tail(Path file, long offset) {
+    public static String tail(Path file, long offset) {
         try (FileChannel channel = FileChannel.open(file)) {
             var bytes = ByteBuffer.allocate(TAIL_BYTES);
             channel.read(bytes, Math.max(offset, channel.size() - TAIL_BYTES));

@@ -66,6 +66,7 @@ class DownReasonsTest {
                         });
         assertThat(why(InterfaceProbes.address(host)))
                 .isEqualTo("the name server.example cannot be resolved");
+        assertThat(new TcpProbe(here(1, LONG), host).result().isBroken()).isTrue();
     }
 
     @Test

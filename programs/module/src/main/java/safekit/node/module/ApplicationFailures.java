@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import safekit.core.diagnostics.status.RecoveryProblems;
 import safekit.core.ha.failover.Resources;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.core.ha.recovery.Diagnosis;
+import safekit.core.ha.recovery.Symptom;
 import safekit.node.problem.ProblemFile;
 
 /**
@@ -47,6 +49,30 @@ final class ApplicationFailures {
         errors.put(resource, error);
     }
 
+    /** What the program of a custom checker has said about itself ends with that program. */
+    void checkerReset(String resource) {
+        if (saysBroken(resource)) {
+            parts.board().remove(resource.replaceFirst("custom", "symptom"));
+        }
+    }
+
+    private boolean saysBroken(String resource) {
+        return resource.startsWith("custom.")
+                && Symptom.parse(parts.board().value(resource.replaceFirst("custom", "symptom")))
+                        == Symptom.BROKEN;
+    }
+
+    /** By resource, why the checks that run now do not work themselves. */
+    Map<String, Text> brokenCheckers() {
+        var broken = new TreeMap<>(parts.checkers().defects());
+        for (String resource : parts.checkers().activeResources()) {
+            if (saysBroken(resource) && parts.board().value(resource).equals(Resources.INIT)) {
+                broken.put(resource, error(resource));
+            }
+        }
+        return broken;
+    }
+
     List<String> lastRuleResources() {
         return lastRuleResources;
     }
@@ -68,7 +94,17 @@ final class ApplicationFailures {
             failing.retainAll(parts.checkers().activeResources());
             missingProcess = null;
         }
+        var broken = new ArrayList<Problem>();
+        brokenCheckers()
+                .forEach(
+                        (resource, error) -> {
+                            failing.remove(resource);
+                            broken.add(
+                                    ApplicationProblems.checkerBroken(
+                                            parts.home().name(), resource, error));
+                        });
         parts.problems().replace("application", open());
+        parts.problems().replace("checkers", broken);
         parts.problems()
                 .replace(
                         "recovery",

@@ -235,7 +235,8 @@ final class ApplicationRecovery {
         }
         boolean monitored =
                 parts.processes().activeResources().contains(subject)
-                        || parts.checkers().activeResources().contains(subject);
+                        || (parts.checkers().activeResources().contains(subject)
+                                && !parts.failures().brokenCheckers().containsKey(subject));
         return monitored
                 ? parts.board().value(subject).equals(Resources.UP)
                         || parts.health().diagnosis(subject) == Diagnosis.OVERLOADED

@@ -357,6 +357,7 @@ final class ModuleParts {
             if (gone && !missed.getAsBoolean()) {
                 return;
             }
+            failures.checkerReset(resource);
             if (board.set(resource, value, checker) && !value.equals(Resources.INIT)) {
                 journal.write(ResourceBoard.checked(resource, value, checker));
                 if (value.equals(Resources.DOWN) && !why.isEmpty()) {

@@ -3,6 +3,7 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -185,6 +186,42 @@ class CheckersTest extends OnServers {
                 set("custom.again", "down", "customscript"),
                 "Action restart from failover rule customagain_failure",
                 UP);
+    }
+
+    private void awaitBroken(boolean expected, String... parts) {
+        Await.until(
+                "status has CHECKER_BROKEN: " + expected,
+                PROGRESS,
+                () -> {
+                    String status = node1.safekit("status", "-o", "json").out();
+                    return status.contains("CHECKER_BROKEN") == expected
+                            && Stream.of(parts).allMatch(status::contains);
+                });
+    }
+
+    @Test
+    void a_checker_reports_that_it_cannot_ask() {
+        servers.allServe();
+        Await.until("it has begun", PROGRESS, () -> node1.resource("custom.queue").equals("up"));
+        node1.order("set", "-r", "reason.queue", "-v", "no client");
+        node1.order("set", "-r", "symptom.queue", "-v", "broken");
+        node1.order("set", "-r", "custom.queue", "-v", "init");
+        awaitBroken(true, "custom.queue", "no client");
+        node1.order("set", "-r", "custom.queue", "-v", "up");
+        awaitBroken(false);
+    }
+
+    @Test
+    void a_checker_without_its_interpreter_is_tried_until_it_runs() {
+        servers.allServe();
+        String interpreter = "sed -i '1s,/.*,%s,' $(find safekit/ var/ -name caller -type f)";
+        node1.sh(interpreter.formatted("/no/shell")).orThrow();
+        node1.order("restart");
+        awaitBroken(true, "custom.caller", "127");
+        assertThat(node1.resource("custom.caller")).isEqualTo("init");
+        node1.sh(interpreter.formatted("/bin/sh")).orThrow();
+        awaitBroken(false);
+        assertThat(node1.resource("custom.caller")).isEqualTo("up");
     }
 
     private void calls(String command) {

@@ -54,6 +54,35 @@ class DrillVariantsTest {
     }
 
     @Test
+    void a_redirect_that_leads_nowhere_is_reported_and_restarts_nothing() {
+        try (Pair pair = Pair.open(NotesModule.quick())) {
+            for (Node node : pair.nodes()) {
+                Drills.serveRedirect(node);
+                Drills.reconfigure(
+                        node,
+                        "s|</service>|<check><http ident='site' when='prim'><to url='http://%s:8099/' host='wiki.example' interval='1s'/></http></check>&|"
+                                .formatted(pair.virtualAddress()));
+            }
+            pair.paired();
+            Await.until(
+                    "status names the redirect",
+                    Drills.RECOVERY,
+                    () ->
+                            pair.node1()
+                                    .safekit("status", "-o", "json")
+                                    .out()
+                                    .matches("(?s).*CHECKER_BROKEN.*:8098/gone.*"));
+            assertThat(pair.node1().resource("http.site")).isEqualTo("up");
+            assertThat(pair.node1().attempt("drill", "--yes").exit()).isEqualTo(1);
+            pair.node1().safekit("acknowledge", "CHECKER_BROKEN", "--reason", "login").orThrow();
+            Drills.awaitReadiness(pair.node1());
+            assertThat(pair.node1().attempt("drill", "--yes").orThrow().err())
+                    .contains("http.site", ":8098/gone");
+            Drills.leavesNothing(pair.node1(), pair.node2());
+        }
+    }
+
+    @Test
     @EnabledIfSystemProperty(
             named = "safekit.older",
             matches = ".+",

@@ -36,6 +36,25 @@ final class Drills {
         }
     }
 
+    /** Runs a web server on port 8099, which redirects to a port that nobody serves. */
+    static void serveRedirect(Node node) {
+        String server =
+                """
+                import http.server as h
+                class Page(h.BaseHTTPRequestHandler):
+                    def do_GET(self):
+                        self.send_response(302)
+                        self.send_header('Location', 'http://wiki.example:8098/gone')
+                        self.end_headers()
+                h.HTTPServer(('', 8099), Page).serve_forever()
+                """;
+        node.host().launch(node.host().disk().resolve("redirect.out"), "python3", "-c", server);
+        Await.until(
+                "the web server listens",
+                RECOVERY,
+                () -> node.sh("curl -s --noproxy '*' http://127.0.0.1:8099/").succeeded());
+    }
+
     /** Edits the module's userconfig.xml with sed, and applies it. */
     static void reconfigure(Node node, String script) {
         node.host()

@@ -139,10 +139,21 @@ class InitTest {
             String[] sloppy = {"--ip", free, "--services", "service1", "--commit", "on"};
             refused(servers, init(node1, sloppy), "the commit mode is write or sync, not 'on'");
             String[] second = {
-                "--ip", free, "--services", "service1", "--source", "node2", "--commit", "Sync"
+                "--ip",
+                free,
+                "--services",
+                "service1",
+                "--source",
+                "node2",
+                "--commit",
+                "Sync",
+                "--url",
+                "wiki.example:8099"
             };
-            assertThat(init(node1, second).orThrow().out())
-                    .contains("    safekit module start -m app --source node2\n");
+            Drills.serveRedirect(node1);
+            Outcome accepted = init(node1, second).orThrow();
+            assertThat(accepted.err()).contains("http://wiki.example:8098/gone");
+            assertThat(accepted.out()).contains("    safekit module start -m app --source node2\n");
             String file = "safekit/modules/app/conf/userconfig.xml";
             String made = node1.sh("cat " + file).out();
             assertThat(made).contains("<!-- ", "value=\"" + free + "\"", "value=\"service1\"");

@@ -1,11 +1,15 @@
 package safekit.core.config.init;
 
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.FilledTemplate;
+import safekit.core.config.module.checker.HttpTarget;
 import safekit.core.config.module.checker.HttpUrl;
 
 /** Turns the URL at which clients reach an application into its HTTP checker. */
 public final class UrlCheck {
+    private static final Duration TRIAL_TIMEOUT = Duration.ofSeconds(5);
+
     private UrlCheck() {}
 
     /**
@@ -15,12 +19,11 @@ public final class UrlCheck {
      * @return null if the text is no URL
      */
     public static @Nullable String checker(String typed, boolean mirror, boolean ipv6) {
-        HttpUrl url = HttpUrl.parse(typed.contains("://") ? typed : "http://" + typed.strip());
+        HttpUrl url = parse(typed);
         if (url == null) {
             return null;
         }
-        String host = url.address().host();
-        boolean loopback = host.matches("localhost|127\\.[\\d.]+|::1");
+        boolean loopback = isLoopback(url);
         String vip = ipv6 ? "[%VIRTUAL_IP%]" : "%VIRTUAL_IP%";
         String server =
                 loopback ? url.authority() : (mirror ? vip : "localhost") + ":" + url.port();
@@ -37,5 +40,34 @@ public final class UrlCheck {
                                 ? " host=\"" + url.authority() + "\""
                                 : "",
                         url.secure() ? " verify=\"off\"" : "");
+    }
+
+    /**
+     * The same page on this node, before it has the virtual IP address.
+     *
+     * @return null if the text is no URL
+     */
+    public static @Nullable HttpTarget trial(String typed) {
+        HttpUrl url = parse(typed);
+        if (url == null) {
+            return null;
+        }
+        String server = isLoopback(url) ? url.authority() : "localhost:" + url.port();
+        return new HttpTarget(
+                (url.secure() ? "https://" : "http://") + server + url.encodedPath(),
+                url.authority(),
+                HttpTarget.ANY_SUCCESS,
+                "",
+                false,
+                TRIAL_TIMEOUT,
+                TRIAL_TIMEOUT);
+    }
+
+    private static @Nullable HttpUrl parse(String typed) {
+        return HttpUrl.parse(typed.contains("://") ? typed : "http://" + typed.strip());
+    }
+
+    private static boolean isLoopback(HttpUrl url) {
+        return url.address().host().matches("localhost|127\\.[\\d.]+|::1");
     }
 }

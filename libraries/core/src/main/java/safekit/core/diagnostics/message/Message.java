@@ -292,6 +292,7 @@ public enum Message {
                     + " safekit stop -m <module>, then safekit prim -m <module>"),
     /** Says why a resource is down, after the line with the fixed text that says that it is. */
     DOWN_BECAUSE(934, E, "checker", "<resource> is down: <reason>"),
+    CHECKER_BROKEN(935, E, "checker", "The check <resource> does not work: <reason>"),
 
     QUARANTINE_BEGUN(
             940,

@@ -82,6 +82,18 @@ public final class ApplicationProblems {
                 .fixedBy(showLog(module));
     }
 
+    /**
+     * @param error empty if the checker gives no reason
+     */
+    public static Problem checkerBroken(String module, String resource, Text error) {
+        return ProblemCode.CHECKER_BROKEN
+                .here()
+                .in(module)
+                .about(resource)
+                .with("detail", error.equals(Text.empty()) ? error : phrase("detail", error))
+                .fixedBy(showLog(module));
+    }
+
     public static Problem notRunning(String module, MonitoredProcess process) {
         return (process.service() ? ProblemCode.SERVICE_DOWN : ProblemCode.PROCESS_DOWN)
                 .here()

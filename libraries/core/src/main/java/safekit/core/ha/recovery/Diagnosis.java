@@ -46,6 +46,8 @@ public enum Diagnosis {
             case FAILED -> FAILED;
             case ERROR -> ERROR;
             case STARTING -> ofStart;
+            // Its resource is about to leave the value down. Until then, nothing may be done.
+            case BROKEN -> OVERLOADED;
             // A proxy without its back end also answers with 503.
             case BUSY -> working || seen.crowded() ? OVERLOADED : ERROR;
             case TIMEOUT -> {

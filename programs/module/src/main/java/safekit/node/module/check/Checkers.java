@@ -5,8 +5,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.checker.Checker;
+import safekit.core.diagnostics.message.Message;
+import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.checker.Replacement;
 import safekit.core.ha.checker.Restarts;
 import safekit.core.ha.checker.Windows;
@@ -50,9 +54,34 @@ public final class Checkers implements AutoCloseable {
         private long window;
         private Restarts restarts = Restarts.NONE;
 
+        /** Why the check itself does not work; null if it does. */
+        private @Nullable Text defect;
+
         Entry(Checker checker, CheckerTask task) {
             this.checker = checker;
             this.task = task;
+        }
+    }
+
+    private final class FromProgram implements CustomProgram.ExitListener {
+        private final Checker custom;
+
+        FromProgram(Checker custom) {
+            this.custom = custom;
+        }
+
+        @Override
+        public void ended(long window, Probe.@Nullable Answer failure) {
+            eventLoop.execute(() -> programEnded(custom, window, failure));
+        }
+
+        @Override
+        public void recovered(long window) {
+            eventLoop.execute(
+                    () ->
+                            entriesOf(custom).stream()
+                                    .filter(entry -> entry.window == window)
+                                    .forEach(entry -> entry.defect = null));
         }
     }
 
@@ -141,8 +170,7 @@ public final class Checkers implements AutoCloseable {
                     new CustomProgram(
                             custom,
                             programs,
-                            (window, byItself) ->
-                                    eventLoop.execute(() -> programEnded(custom, window, byItself)),
+                            new FromProgram(custom),
                             ended.remove(custom.resource()));
         };
     }
@@ -164,6 +192,7 @@ public final class Checkers implements AutoCloseable {
             long window = on ? now.number(entry.checker.when().word()) : 0;
             if (window != entry.window) {
                 entry.window = window;
+                entry.defect = null;
                 set(entry.checker, Resources.INIT);
                 entry.task.window(window);
             } else if (begun && entry.checker instanceof Checker.Module) {
@@ -191,6 +220,17 @@ public final class Checkers implements AutoCloseable {
                 .toList();
     }
 
+    /** By resource, why the checkers that run now cannot test their targets. */
+    public Map<String, Text> defects() {
+        var defects = new TreeMap<String, Text>();
+        for (Entry entry : entries) {
+            if (entry.defect != null) {
+                defects.put(entry.checker.resource(), entry.defect);
+            }
+        }
+        return defects;
+    }
+
     /**
      * Whether another module was restarted and this one must follow. Each restart is reported once.
      */
@@ -208,6 +248,14 @@ public final class Checkers implements AutoCloseable {
     private void probeAnswered(Checker checker, long window, Probe.Answer answer) {
         for (Entry entry : entriesOf(checker)) {
             if (entry.window == window) {
+                if (answer.isBroken() && entry.defect == null) {
+                    programs.log(Message.CHECKER_BROKEN.line(checker.resource(), answer.why()));
+                }
+                entry.defect = answer.isBroken() ? answer.reason() : null;
+                if (answer.isBroken() && !answer.good()) {
+                    set(checker, Resources.INIT); // No rule acts on it, but a start waits for it.
+                    continue;
+                }
                 if (!answer.good()) {
                     results.downBecause(checker.resource(), answer);
                 }
@@ -233,11 +281,11 @@ public final class Checkers implements AutoCloseable {
     }
 
     /** Updates a custom checker's resource, which its program may have set until it exited. */
-    private void programEnded(Checker custom, long window, boolean byItself) {
+    private void programEnded(Checker custom, long window, Probe.@Nullable Answer failure) {
         if (!isOwned(custom.resource())) {
             results.remove(custom.resource());
-        } else if (byItself) {
-            probeAnswered(custom, window, Probe.DOWN);
+        } else if (failure != null) {
+            probeAnswered(custom, window, failure);
         } else {
             set(custom, Resources.INIT);
         }

@@ -7,6 +7,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,6 +20,7 @@ import safekit.core.config.HostAddress;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.xml.Source;
 import safekit.core.diagnostics.message.LogLine;
+import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.checker.Windows;
 import safekit.linux.process.Script;
 import safekit.linux.process.ScriptOutput;
@@ -80,6 +82,16 @@ final class Bench implements AutoCloseable, Programs, Checkers.Results {
                     checkers.show(windows, true);
                     return true;
                 });
+    }
+
+    /** Waits until the checker reports that it does not work itself, and returns why. */
+    String awaitDefect(String resource) throws Exception {
+        await(resource + " is broken", () -> defects().containsKey(resource));
+        return Objects.requireNonNull(defects().get(resource)).english();
+    }
+
+    Map<String, Text> defects() throws Exception {
+        return decide(checkers::defects);
     }
 
     boolean takeRestart(boolean ready) throws Exception {

@@ -188,8 +188,13 @@ class CheckersTest {
             bench.show(Bench.RUNNING);
             bench.await("module.itself", "up");
             bench.await("module.renamed", "down");
+            byte[] authority = Files.readAllBytes(directory.resolve("cacert.crt"));
             Files.writeString(directory.resolve("cacert.crt"), "");
-            bench.await("module.itself", "down");
+            assertThat(bench.awaitDefect("module.itself")).contains("cacert.crt");
+            assertThat(bench.resources).containsEntry("module.itself", "init");
+            Files.write(directory.resolve("cacert.crt"), authority);
+            bench.await("module.itself", "up");
+            assertThat(bench.defects()).doesNotContainKey("module.itself");
         } finally {
             server.stop(0);
         }

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.xml.Source;
 import safekit.linux.process.ProcessTable;
@@ -136,10 +138,28 @@ class CustomProgramTest {
     }
 
     @Test
-    void one_that_cannot_be_started_is_told_and_down() throws Exception {
+    void one_that_cannot_be_started_is_broken_and_not_down() throws Exception {
         bench.show(Bench.RUNNING);
-        bench.await(RESOURCE, "down");
+        assertThat(bench.awaitDefect(RESOURCE)).endsWith("is not an executable file");
+        assertThat(bench.resources).containsEntry(RESOURCE, "init");
         assertThat(bench.log).singleElement().asString().endsWith("is not an executable file");
+        bench.show(Bench.RUNNING.before("stop_both"));
+        assertThat(bench.defects()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'#!/no/interpreter', /checker, 127",
+        "'#!/bin/sh\\nexec no-such-client', no-such-client, 127",
+        "'#!/bin/sh\\n/dev/null', /dev/null, 126",
+        "'#!/bin/sh\\necho no password; exit 105', no password, 105"
+    })
+    void one_that_cannot_run_is_quoted(String text, String output, int code) throws Exception {
+        bench.program("");
+        Files.writeString(directory.resolve("checker"), text.translateEscapes() + "\n");
+        bench.show(Bench.RUNNING);
+        assertThat(bench.awaitDefect(RESOURCE)).contains(output, "exit code " + code);
+        assertThat(bench.resources).containsEntry(RESOURCE, "init");
     }
 
     @Test

@@ -8,10 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.checker.Checker;
+import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.drill.Drill;
 import safekit.core.ha.drill.DrillPlan;
 import safekit.linux.concurrent.Deadline;
@@ -50,6 +53,23 @@ final class DrillProbe {
         } catch (IOException e) {
             return Objects.requireNonNullElse(e.getMessage(), e.toString());
         }
+    }
+
+    /** The pages whose answer passes the probe without proving that the application works. */
+    static List<Text> unproven(Home home, Drill.Setup setup) throws IOException {
+        String address = setup.address();
+        if (address == null || setup.port() == null) {
+            return List.of();
+        }
+        var notes = new ArrayList<Text>();
+        for (Checker.Http page :
+                DrillPlan.pages(ActiveConfig.read(home.module(setup.module())), address)) {
+            Probe.Answer answer = Probe.of(page, home.authorities()).result();
+            if (answer.isBroken()) {
+                notes.add(Text.phrase("probe.unproven", page.resource(), answer.reason()));
+            }
+        }
+        return notes;
     }
 
     private static @Nullable String run(Home home, Drill drill, String command) throws IOException {

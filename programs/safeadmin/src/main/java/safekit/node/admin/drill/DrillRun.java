@@ -2,6 +2,7 @@ package safekit.node.admin.drill;
 
 import static safekit.core.diagnostics.problem.Text.phrase;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -67,6 +68,7 @@ final class DrillRun {
         try {
             for (DrillStep step : plan.steps()) {
                 perform(step);
+                warnOfUnprovenPages();
             }
             awaitPair(setup.primary());
             drill = drill.passed();
@@ -362,6 +364,15 @@ final class DrillRun {
 
     private @Nullable String probe(String client) throws DrillStopped {
         return nodes.find(client, Task.PROBE, call.text(DrillOperations.PROBE));
+    }
+
+    private void warnOfUnprovenPages() {
+        try {
+            DrillProbe.unproven(planner.context().home(), setup)
+                    .forEach(each -> warn(language.render(each)));
+        } catch (IOException unreadable) {
+            warn(String.valueOf(unreadable.getMessage()));
+        }
     }
 
     private Problem probeFailure(String node, String client, String error) {

@@ -141,6 +141,7 @@ public record FirstModule(DaemonContext context, ClusterFeature topology, Arbite
         }
         String module = answers.text("module");
         requireLocalSource(answers, cluster, call);
+        new MonitoringQuestions(answers).urlWarnings().forEach(call::warnWithLabel);
         try (NodeSession own = context.client().local(call.caller().user())) {
             install(own, answers, cluster, call);
         }

@@ -14,10 +14,13 @@ import safekit.core.config.module.ConfigEdits;
 import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
+import safekit.core.config.module.checker.HttpTarget;
 import safekit.core.config.module.checker.HttpUrl;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.drill.IsolatedDrillRefusals;
 import safekit.node.admin.platform.module.Requirements;
+import safekit.node.probe.HttpProbe;
+import safekit.node.probe.Probe;
 
 /** The optional questions for the ports and the URL to check, and for the daily isolated drill. */
 record MonitoringQuestions(InitAnswers answers) {
@@ -116,6 +119,17 @@ record MonitoringQuestions(InitAnswers answers) {
         return FilledTemplate.has(answers.xml(), "VIRTUAL_IP")
                 ? checker
                 : checker.replace("%VIRTUAL_IP%", "localhost");
+    }
+
+    /**
+     * Requests the page while the application still runs here, to see whether it can be checked.
+     */
+    List<String> urlWarnings() throws CommandFailed {
+        HttpTarget page = httpChecker().isEmpty() ? null : UrlCheck.trial(answers.text(URL));
+        Probe.Answer answer = page == null ? Probe.UP : new HttpProbe(page).result();
+        return answer.isBroken()
+                ? List.of(Text.phrase("probe.unproven", "of --url", answer.reason()).english())
+                : List.of();
     }
 
     boolean wantsDrill() throws CommandFailed {

@@ -18,11 +18,13 @@ import safekit.core.config.xml.Setting;
 public record HttpTarget(
         @Setting(name = "url", required = true) String url,
         @Setting(name = "host") String host,
-        @Setting(name = "status", byDefault = "200-399") String status,
+        @Setting(name = "status", byDefault = HttpTarget.ANY_SUCCESS) String status,
         @Setting(name = "text") String text,
         @Setting(name = "verify", byDefault = "on") boolean verify,
         @Setting(name = "interval", byDefault = "10") Duration interval,
         @Setting(name = "timeout", byDefault = "5") Duration timeout) {
+    public static final String ANY_SUCCESS = "200-399";
+
     private static final Pattern RANGE =
             Pattern.compile("\\s*([1-5]\\d\\d)\\s*(?:-\\s*([1-5]\\d\\d)\\s*)?");
 
@@ -52,6 +54,11 @@ public record HttpTarget(
     public boolean accepts(int code) {
         return ranges().anyMatch(
                         each -> each.matches() && first(each) <= code && code <= last(each));
+    }
+
+    /** Any other list of statuses says itself whether a redirect is a success. */
+    public boolean followsRedirects() {
+        return status.strip().equals(ANY_SUCCESS);
     }
 
     private Stream<Matcher> ranges() {

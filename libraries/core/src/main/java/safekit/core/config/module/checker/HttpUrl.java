@@ -45,6 +45,10 @@ public record HttpUrl(
 
     /** The path for a request line, with spaces, control characters and all but ASCII encoded. */
     public String encodedPath() {
+        return encoded(path);
+    }
+
+    static String encoded(String path) {
         var encoded = new StringBuilder();
         for (byte each : path.getBytes(StandardCharsets.UTF_8)) {
             encoded.append(

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.replication.Paths;
+import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.drill.IsolatedDrillFailure;
 import safekit.core.ha.drill.PrimarySample;
 import safekit.core.ha.drill.SandboxFindings;
@@ -34,6 +35,9 @@ import safekit.node.setup.ActiveConfig;
 public final class SameApplication {
     private static final int MAX_FILES_PER_DIRECTORY = 100;
     private static final int MAX_PROCESSES_PER_GROUP = 32;
+
+    /** Follows a resource in the key of the page that is behind its redirects. */
+    private static final String TARGET = " (after its redirects)";
 
     private final ModuleConfig config;
     private final PrimarySample primary;
@@ -73,6 +77,10 @@ public final class SameApplication {
                 String page = probe.describePage();
                 if (page.equals(probe.describePage())) {
                     pages.put(each.resource(), page);
+                }
+                String target = probe.describeTarget();
+                if (!target.equals(page) && target.equals(probe.describeTarget())) {
+                    pages.put(each.resource() + TARGET, target);
                 }
             }
         }
@@ -161,13 +169,20 @@ public final class SameApplication {
                         .filter(each -> each.resource().equals(resource))
                         .findFirst()
                         .orElseThrow();
+        var probe = new HttpProbe(checker.to());
         String page;
+        String target;
         try {
-            page = new HttpProbe(checker.to()).describePage();
+            page = probe.describePage();
+            target = primary.pages().containsKey(resource + TARGET) ? probe.describeTarget() : page;
         } catch (IOException failed) {
             page = String.valueOf(failed.getMessage());
+            target = page;
         }
-        return primary.otherPage(resource, page, OwnNode.shortName())
+        String host = OwnNode.shortName();
+        Optional<Text> otherTarget = primary.otherPage(resource + TARGET, target, host);
+        return primary.otherPage(resource, page, host)
+                .or(() -> otherTarget)
                 .map(each -> new IsolatedDrillFailure(each, ""));
     }
 }

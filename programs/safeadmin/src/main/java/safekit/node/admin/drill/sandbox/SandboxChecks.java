@@ -49,6 +49,10 @@ final class SandboxChecks {
     private final ApplicationCheck application;
     private final List<Checker> active = new ArrayList<>();
     private final Set<Checker> exited = ConcurrentHashMap.newKeySet();
+
+    /** The checkers that could not test their target when they last tried. */
+    private final Set<Checker> broken = ConcurrentHashMap.newKeySet();
+
     private Deadline settled = Deadline.never();
     private Deadline reported = Deadline.never();
 
@@ -71,7 +75,9 @@ final class SandboxChecks {
                 active.add(custom);
                 var _ =
                         ScriptRunner.start(
-                                scripts.program(custom), _ -> {}, _ -> exited.add(custom));
+                                scripts.program(custom),
+                                _ -> {},
+                                end -> (Probe.couldNotRun(end) ? broken : exited).add(custom));
             } else if (checker instanceof Checker.Tcp tcp && isLocal(tcp.to().address().host())) {
                 active.add(tcp);
             } else if (checker instanceof Checker.Http http
@@ -151,7 +157,13 @@ final class SandboxChecks {
 
     private Probe.Answer answerOf(Checker checker) throws IOException {
         if (!(checker instanceof Checker.Custom)) {
-            return Probe.of(checker, module.home().authorities()).result();
+            Probe.Answer answer = Probe.of(checker, module.home().authorities()).result();
+            if (answer.isBroken()) {
+                broken.add(checker);
+                return Probe.UP;
+            }
+            broken.remove(checker);
+            return answer;
         }
         return exited.contains(checker) || value(checker.resource()).equals(Resources.DOWN)
                 ? Probe.Answer.down(Text.of(value("reason." + checker.ident())))
@@ -163,6 +175,11 @@ final class SandboxChecks {
                 && (reported.hasPassed()
                         || Collections.disjoint(
                                 untested(), active.stream().map(Checker::resource).toList()));
+    }
+
+    /** The checkers that have run, but prove nothing. */
+    List<String> broken() {
+        return active.stream().filter(broken::contains).map(Checker::resource).toList();
     }
 
     /** The checkers that need the network, or have not set their resource. */

@@ -129,7 +129,12 @@ public final class SandboxRun {
         if (failure.isEmpty()) {
             failure = checks.stoppedApplication();
         }
-        return failure.isPresent() ? failure : checks.failingChecker();
+        if (failure.isEmpty()) {
+            failure = checks.failingChecker();
+        }
+        // Only now, because even a redirect that cannot be followed is compared with the primary's.
+        checks.broken().stream().filter(each -> !untested.contains(each)).forEach(untested::add);
+        return failure;
     }
 
     private Optional<IsolatedDrillFailure> start() throws IOException {
