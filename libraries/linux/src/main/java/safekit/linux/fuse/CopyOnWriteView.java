@@ -28,7 +28,8 @@ public final class CopyOnWriteView implements Closeable {
     private CopyOnWriteView() {}
 
     /**
-     * Mounts a view of {@code source}, without the mounts below it.
+     * Mounts a view of {@code source}, without the mounts below it. It keeps the source's nosuid,
+     * nodev and noexec.
      *
      * @param scratch an empty directory on a file system that can be replicated; the caller deletes
      *     its contents after {@link #close}
@@ -55,7 +56,13 @@ public final class CopyOnWriteView implements Closeable {
         var requests = new ViewRequests(original, tree, Skeleton.create(original, tree, staging));
         FuseMount.allowManyFiles();
         resources.add(
-                FuseMount.mount(mountPoint, "view", TYPE, requests.served, CopyOnWriteView::fail));
+                FuseMount.mount(
+                        mountPoint,
+                        "view",
+                        TYPE,
+                        requests.served,
+                        FuseMount.restrictions(original),
+                        CopyOnWriteView::fail));
     }
 
     private LowerTree own(LowerTree tree) {

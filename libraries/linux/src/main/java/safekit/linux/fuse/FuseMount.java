@@ -94,7 +94,7 @@ public final class FuseMount implements Closeable {
             FuseOptions options,
             Consumer<Throwable> failures)
             throws IOException {
-        return mount(directory, module, TYPE, new MountState(tree, sink, options), failures);
+        return mount(directory, module, TYPE, new MountState(tree, sink, options), 0, failures);
     }
 
     /**
@@ -108,14 +108,19 @@ public final class FuseMount implements Closeable {
                 module,
                 TYPE,
                 new SnapshotRequests(snapshot).served,
+                READ_ONLY,
                 cause -> snapshot.store.end("the snapshot cannot be served: " + cause));
     }
 
+    /**
+     * @param restrictions in addition to those of the served tree
+     */
     static FuseMount mount(
             Path directory,
             String module,
             String type,
             MountState served,
+            long restrictions,
             Consumer<Throwable> failures)
             throws IOException {
         LowerTree tree = served.tree;
@@ -128,7 +133,7 @@ public final class FuseMount implements Closeable {
                         + Exchange.MAXIMUM_WRITE
                         + SecurityLabel.of(tree).mountOption();
         try {
-            long flags = restrictions(tree) | (served.isSnapshot() ? READ_ONLY : 0);
+            long flags = restrictions(tree) | restrictions;
             MountCalls.mount("safekit:" + module, directory, type, flags, data);
         } catch (IOException failed) {
             session.close();
@@ -359,7 +364,7 @@ public final class FuseMount implements Closeable {
      * The restrictions of the mount below (such as nosuid), which must hold over it too; 0 when it
      * cannot be asked.
      */
-    private static long restrictions(LowerTree tree) {
+    static long restrictions(LowerTree tree) {
         long space = Scratch.mine().structure();
         int result = AttributeCalls.space(tree.descriptor(), space);
         return result < 0 ? 0 : Memory.longAt(space + SPACE_FLAGS) & RESTRICTIONS;

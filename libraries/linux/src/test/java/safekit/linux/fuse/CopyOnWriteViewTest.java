@@ -117,6 +117,16 @@ class CopyOnWriteViewTest {
         }
     }
 
+    @Test
+    void the_restrictions_of_the_source_hold_in_the_view() throws IOException {
+        shell("mount -t tmpfs -o nosuid,nodev,noexec none source");
+        try (var _ = mount()) {
+            assertThat(shell("findmnt -no VFS-OPTIONS view")).startsWith("rw,nosuid,nodev,noexec");
+        } finally {
+            shell("umount source");
+        }
+    }
+
     private CopyOnWriteView mount() throws IOException {
         return CopyOnWriteView.mount(
                 place.resolve("source"), place.resolve("scratch"), place.resolve("view"));

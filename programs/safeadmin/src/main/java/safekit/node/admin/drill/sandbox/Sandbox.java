@@ -4,6 +4,7 @@ import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -162,12 +163,18 @@ public final class Sandbox {
     public Optional<Path> writtenFullVolume() throws IOException {
         for (Path layer : OptionalFiles.list(files.scratch(), "tmp.*")) {
             Path volume = Files.readSymbolicLink(layer.resolve("lower"));
-            if (volume.toFile().getUsableSpace() == 0
-                    && !OptionalFiles.list(layer.resolve("upper"), "*").isEmpty()) {
+            if (volume.toFile().getUsableSpace() == 0 && hasEntry(layer.resolve("upper"))) {
                 return Optional.of(volume);
             }
         }
         return Optional.empty();
+    }
+
+    /** Reads one name, because the application decides how many there are. */
+    private static boolean hasEntry(Path directory) throws IOException {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+            return entries.iterator().hasNext();
+        }
     }
 
     /** Call this after the service has ended. systemd logs the reason a moment later. */

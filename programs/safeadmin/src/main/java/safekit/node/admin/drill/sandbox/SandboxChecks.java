@@ -119,13 +119,13 @@ final class SandboxChecks {
 
     /** Whether a script has called safekit stop or a similar command. */
     static Optional<IsolatedDrillFailure> requestedStop() throws IOException {
-        String command = SandboxFiles.OWN.text("stop");
+        String command = SandboxCalls.OWN.stop();
         return command.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new IsolatedDrillFailure(
                                 phrase("isolated.failed.stop", command),
-                                SandboxFiles.OWN.text("printe")));
+                                SandboxCalls.OWN.errors()));
     }
 
     Optional<IsolatedDrillFailure> stoppedApplication() throws IOException {
@@ -166,7 +166,7 @@ final class SandboxChecks {
             return answer;
         }
         return exited.contains(checker) || value(checker.resource()).equals(Resources.DOWN)
-                ? Probe.Answer.down(Text.of(value("reason." + checker.ident())))
+                ? Probe.Answer.down(Text.of(SandboxCalls.OWN.reason(checker.ident())))
                 : Probe.UP;
     }
 
@@ -196,6 +196,6 @@ final class SandboxChecks {
     }
 
     private static String value(String resource) throws IOException {
-        return SandboxFiles.OWN.text("resource." + resource);
+        return SandboxCalls.OWN.resource(resource);
     }
 }

@@ -2,7 +2,6 @@ package safekit.node.admin.drill.sandbox;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +13,7 @@ import safekit.core.ha.drill.DrillStep;
 import safekit.core.ha.drill.PrimarySample;
 import safekit.core.ha.drill.SandboxFindings;
 import safekit.linux.file.DurableFile;
+import safekit.linux.file.PinnedPath;
 import safekit.node.admin.platform.operation.Json;
 
 /**
@@ -22,6 +22,8 @@ import safekit.node.admin.platform.operation.Json;
  */
 public record SandboxFiles(Path top) {
     static final SandboxFiles OWN = new SandboxFiles(Path.of("/run/safekit-sandbox"));
+
+    private static final int MAX_JSON_BYTES = 4 << 20;
 
     /**
      * What safeadmin asks for, once the files are frozen.
@@ -63,23 +65,23 @@ public record SandboxFiles(Path top) {
         return top.resolve("scratch");
     }
 
-    /** The only part that is visible inside the sandbox. */
+    /** The only part that is visible inside the sandbox. Only root can create files in it. */
     Path exchange() {
         return top.resolve("exchange");
     }
 
-    /** Empty if the file does not exist. */
-    String text(String name) throws IOException {
+    /** The beginning of a file; empty if it does not exist. */
+    String text(String name, int maxBytes) throws IOException {
         try {
-            return new String(Files.readAllBytes(exchange().resolve(name)), StandardCharsets.UTF_8)
-                    .strip();
+            byte[] bytes = PinnedPath.read(exchange().resolve(name), maxBytes);
+            return new String(bytes, StandardCharsets.UTF_8).strip();
         } catch (NoSuchFileException absent) {
             return "";
         }
     }
 
     <T extends Record> Optional<T> read(Class<T> type) throws IOException {
-        String json = text(type.getSimpleName());
+        String json = text(type.getSimpleName(), MAX_JSON_BYTES);
         return json.isEmpty() ? Optional.empty() : Optional.of(Json.read(type, json));
     }
 

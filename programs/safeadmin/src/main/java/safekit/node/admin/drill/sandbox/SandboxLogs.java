@@ -73,7 +73,7 @@ final class SandboxLogs {
         application
                 .read(start, LINES_PER_LOG)
                 .forEach(log -> logs.put(log.source(), String.join("\n", log.lines())));
-        logs.put("safekit commands", SandboxFiles.OWN.text("commands"));
+        logs.put("safekit commands", SandboxCalls.OWN.commands());
         for (Path file : userlogs.list()) {
             logs.put(String.valueOf(file.getFileName()), read(file));
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.node.errd.Systemctl;
@@ -77,11 +78,11 @@ record SandboxMounts(List<String> overlaid, List<String> missing) {
     static SandboxMounts of(ModuleHome module) throws IOException {
         var data = new ArrayList<String>();
         for (ReplicatedDirectory each : ActiveConfig.read(module).directories()) {
-            data.add(Path.of(each.directory()).toRealPath().toString());
+            data.add(realPath(Path.of(each.directory())).toString());
         }
         var needed = new ArrayList<>(data);
-        needed.add(module.userBin().toRealPath().toString());
-        needed.add(module.userVar().toRealPath().toString());
+        needed.add(realPath(module.userBin()).toString());
+        needed.add(realPath(module.userVar()).toString());
         // Only the mounts of /etc/fstab and of mount units have a unit file.
         for (SystemdUnit unit : Systemctl.SYSTEM.show(List.of("*.mount"))) {
             if (!unit.fragmentPath().isEmpty()) {
@@ -89,5 +90,11 @@ record SandboxMounts(List<String> overlaid, List<String> missing) {
             }
         }
         return of(MountTable.read(), data, needed);
+    }
+
+    static Path realPath(Path path) throws IOException {
+        try (PinnedPath pinned = PinnedPath.open(path)) {
+            return pinned.realPath();
+        }
     }
 }

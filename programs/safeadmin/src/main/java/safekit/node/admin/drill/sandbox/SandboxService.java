@@ -90,7 +90,7 @@ public final class SandboxService {
                             .mergeErrors()
                             .maxOutputBytes(MAX_OUTPUT_BYTES)
                             .run(Deadline.UNLIMITED);
-            String crash = FILES.text("log").lines().findFirst().orElse("");
+            String crash = FILES.text("log", MAX_OUTPUT_BYTES).lines().findFirst().orElse("");
             String output = Sandbox.lastLines(result.stdout().tail() + "\n" + crash);
             if (result.code() == EXIT_DAMAGED_IMAGE) {
                 return new IsolatedDrillFailure(phrase("isolated.failed.image"), output)
@@ -121,7 +121,7 @@ public final class SandboxService {
                         List.of("unshare", "--mount", "--propagation=slave", script, "boot"));
         request.overlaidMounts().forEach(point -> command.add("overlay=" + point));
         for (ReplicatedDirectory each : config.directories()) {
-            Path source = Path.of(each.directory()).toRealPath();
+            Path source = SandboxMounts.realPath(Path.of(each.directory()));
             var _ =
                     CopyOnWriteView.mount(
                             request.copy().isEmpty()
