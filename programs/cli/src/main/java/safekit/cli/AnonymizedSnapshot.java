@@ -6,13 +6,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -50,9 +55,10 @@ final class AnonymizedSnapshot {
     void write(Path target, Path catalog) throws IOException {
         Path draft = draftOf(target);
         try {
-            try (ZipFile zip = open()) {
+            try (OutputStream out = create(draft);
+                    ZipFile zip = open()) {
                 learn(zip);
-                copy(zip, draft);
+                copy(zip, out);
             } catch (ZipException e) {
                 throw new IOException(
                         "%s cannot be read as a zip file without a password: %s"
@@ -62,17 +68,27 @@ final class AnonymizedSnapshot {
             search(draft);
             Files.move(draft, target);
             draft = draftOf(target);
-            Files.writeString(draft, CatalogXml.write(anonymizer.identifiers(), true));
+            try (OutputStream out = create(draft)) {
+                out.write(CatalogXml.write(anonymizer.identifiers(), true).getBytes(UTF_8));
+            }
             Files.move(draft, catalog);
         } finally {
             Files.deleteIfExists(draft);
         }
     }
 
-    private static Path draftOf(Path target) throws IOException {
-        Path draft = Files.createTempFile(target.resolveSibling(""), ".anontool", ".tmp");
+    private static Path draftOf(Path target) {
+        Path draft = target.resolveSibling(".anontool" + UUID.randomUUID() + ".tmp");
         draft.toFile().deleteOnExit(); // After Ctrl-C.
         return draft;
+    }
+
+    /** In one step, because the owner of the directory could replace the file with a link. */
+    private static OutputStream create(Path draft) throws IOException {
+        var options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        var mode = PosixFilePermissions.fromString("rw-------");
+        return Channels.newOutputStream(
+                Files.newByteChannel(draft, options, PosixFilePermissions.asFileAttribute(mode)));
     }
 
     /** Info-ZIP does not mark UTF-8 names, and Windows writes names that are not UTF-8. */
@@ -117,10 +133,9 @@ final class AnonymizedSnapshot {
         }
     }
 
-    private void copy(ZipFile zip, Path draft) throws IOException {
+    private void copy(ZipFile zip, OutputStream draft) throws IOException {
         var names = new TreeSet<String>();
-        try (var out =
-                new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(draft)))) {
+        try (var out = new ZipOutputStream(new BufferedOutputStream(draft))) {
             for (ZipEntry file : files(zip)) {
                 String path = file.getName();
                 if (exclusions.stream().anyMatch(each -> each.matcher(path).find())) {

@@ -8,16 +8,18 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
+import safekit.linux.file.PinnedPath;
 
-/** Writes a file that a caller has named: a new one, which only its owner can read. */
+/**
+ * Writes a file that a caller has named: a new one, which only its owner can read. Another account
+ * may own its directory, so the file is only used through the descriptor that has created it.
+ */
 public final class ExportedFile {
     /** Writes the content of a file. */
     public interface Content {
@@ -31,30 +33,29 @@ public final class ExportedFile {
      */
     public static void write(Path target, @Nullable UserPrincipal owner, Content content)
             throws IOException, CommandFailed {
-        create(target);
-        boolean saved = false;
-        try {
-            try (OutputStream file = Files.newOutputStream(target, LinkOption.NOFOLLOW_LINKS);
-                    OutputStream out = new BufferedOutputStream(file)) {
-                content.writeTo(out);
-            }
-            FileTree.sync(target);
-            DurableFile.syncDirectory(FileTree.parent(target));
-            if (owner != null) {
-                Files.getFileAttributeView(
-                                target, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
-                        .setOwner(owner);
-            }
-            saved = true;
-        } finally {
-            if (!saved) {
-                Files.deleteIfExists(target);
+        try (PinnedPath directory = directoryOf(target);
+                PinnedPath file = create(directory, target)) {
+            boolean saved = false;
+            try {
+                try (var out = new BufferedOutputStream(Files.newOutputStream(file.path()))) {
+                    content.writeTo(out);
+                }
+                FileTree.sync(file.path());
+                DurableFile.syncDirectory(directory.path());
+                if (owner != null) {
+                    Files.setOwner(file.path(), owner);
+                }
+                saved = true;
+            } finally {
+                if (!saved) {
+                    Files.deleteIfExists(directory.path().resolve(target.getFileName()));
+                }
             }
         }
     }
 
     /** Fails as {@link #write} would for this name, before the content is prepared. */
-    public static void check(Path target) throws CommandFailed {
+    public static void check(Path target) throws IOException, CommandFailed {
         if (Files.isDirectory(target)) {
             throw new CommandFailed(Problem.Code.CONFLICT, target + " is a directory")
                     .advise("give the name of a new file");
@@ -65,16 +66,39 @@ public final class ExportedFile {
         if (!Files.isDirectory(FileTree.parent(target))) {
             throw noDirectory(target);
         }
+        directoryOf(target).close();
     }
 
-    private static void create(Path target) throws IOException, CommandFailed {
-        var mode = PosixFilePermissions.fromString("rw-------");
+    /** Follows an account's link only to a directory of that account, as in a user's home. */
+    private static PinnedPath directoryOf(Path target) throws IOException, CommandFailed {
+        Path parent = FileTree.parent(target);
         try {
-            Files.createFile(target, PosixFilePermissions.asFileAttribute(mode));
-        } catch (FileAlreadyExistsException _) {
-            throw exists(target);
+            return PinnedPath.open(parent);
         } catch (NoSuchFileException _) {
             throw noDirectory(target);
+        } catch (PinnedPath.UntrustedLink link) {
+            Path changeable = PinnedPath.otherWriter(parent).orElseThrow(() -> link).component();
+            Object account = Files.getAttribute(changeable, "unix:uid", LinkOption.NOFOLLOW_LINKS);
+            try (PinnedPath directory = PinnedPath.open(parent.toRealPath())) {
+                if (!account.equals(0) && account.equals(directory.status().uid)) {
+                    return directory.resolve(Path.of("."));
+                }
+            }
+            throw new CommandFailed(Problem.Code.CONFLICT, target + " cannot be created")
+                    .because(String.valueOf(link.getMessage()))
+                    .advise("give a path without that link");
+        }
+    }
+
+    private static PinnedPath create(PinnedPath directory, Path target)
+            throws IOException, CommandFailed {
+        if (Files.isDirectory(target)) {
+            throw exists(target);
+        }
+        try {
+            return directory.createFile(String.valueOf(target.getFileName()));
+        } catch (FileAlreadyExistsException _) {
+            throw exists(target);
         }
     }
 
