@@ -124,7 +124,11 @@ record SenderHandlers(Home home, SenderService service, NodeClient client) {
         var attempts = new ArrayList<Attempt>();
         if (!names.isEmpty()) {
             for (Spool.TestResult each : new Tools(home).test(names)) {
-                attempts.add(new Attempt(settings.node(), each.target(), each.error()));
+                attempts.add(
+                        new Attempt(
+                                settings.node(),
+                                each.target(),
+                                SenderReports.printable(each.error())));
             }
         }
         return new TestReport.OfNode(attempts);

@@ -3,7 +3,6 @@ package safekit.node.admin.notification;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +22,6 @@ import safekit.core.diagnostics.notification.Target;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.web.ExternalText;
 import safekit.linux.file.DurableFile;
-import safekit.linux.file.PinnedPath;
 import safekit.linux.sys.ProcFile;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.admin.platform.service.ServiceControl;
@@ -37,12 +35,12 @@ final class SenderService implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(SenderService.class.getName());
     private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration START_INTERVAL = Duration.ofSeconds(20);
-    private static final int MAX_REPORT_BYTES = 8192;
 
     private final Home home;
     private final ClusterCommands cluster;
     private final ClusterTargets shared;
     private final ServiceControl control;
+    private final SenderReports reports;
     private volatile @Nullable Active active;
     private volatile long appended;
 
@@ -64,6 +62,7 @@ final class SenderService implements AutoCloseable {
         this.home = home;
         this.cluster = cluster;
         this.shared = shared;
+        reports = new SenderReports(home.var());
         control =
                 ServiceControl.of(
                         home, "safenotif", file("notifications/service"), file(Spool.LOG));
@@ -207,8 +206,7 @@ final class SenderService implements AutoCloseable {
     private long highestPosition(Settings settings) throws IOException {
         long highest = appended;
         for (Subscription each : settings.subscriptions()) {
-            Progress progress = progress(each);
-            highest = Math.max(highest, progress.delivered() + progress.pending());
+            highest = Math.max(highest, SenderReports.position(progress(each)));
         }
         return highest;
     }
@@ -275,9 +273,9 @@ final class SenderService implements AutoCloseable {
 
     /** Cheaper than asking systemd, and false for a process that fails at each start. */
     private boolean hasAnnouncedItself() throws IOException {
-        String pid = readReport(Spool.PID).strip();
+        String pid = reports.pid();
         try {
-            return pid.matches("[0-9]+")
+            return !pid.isEmpty()
                     && Files.readString(
                                     Path.of("/proc", pid, "cmdline"), StandardCharsets.ISO_8859_1)
                             .contains("safekit.notifier.Main");
@@ -287,23 +285,7 @@ final class SenderService implements AutoCloseable {
     }
 
     Progress progress(Subscription subscription) throws IOException {
-        String json = readReport(subscription.progressFile());
-        try {
-            return json.isEmpty()
-                    ? new Progress(subscription.after(), 0, null, null, null)
-                    : Json.read(Progress.class, json);
-        } catch (IOException damaged) {
-            return new Progress(
-                    subscription.after(), 0, null, null, "its progress file is damaged");
-        }
-    }
-
-    /** An unprivileged user owns these files, so they must not lead root to any other. */
-    private String readReport(String name) throws IOException {
-        if (!Files.isRegularFile(file(name), LinkOption.NOFOLLOW_LINKS)) {
-            return "";
-        }
-        return new String(PinnedPath.read(file(name), MAX_REPORT_BYTES), StandardCharsets.UTF_8);
+        return reports.progress(subscription.progressFile(), subscription.after());
     }
 
     @Override
