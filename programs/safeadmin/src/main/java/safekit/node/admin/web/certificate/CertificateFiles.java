@@ -106,7 +106,13 @@ record CertificateFiles(PemFile certificate, PemFile key, PemFile authorities) {
         if (!trusted.contains(ca)) {
             text += (text.isEmpty() || text.endsWith("\n") ? "" : "\n") + X509.pem(List.of(ca));
         }
-        if (!text.equals(before)) {
+        if (text.equals(before)) {
+            return;
+        }
+        // An administrator's bundle may include its key.
+        if (text.contains(Pem.PRIVATE_KEY + "-----")) {
+            DurableFile.writePrivately(authorities.path(), text.getBytes(StandardCharsets.UTF_8));
+        } else {
             DurableFile.write(authorities.path(), text);
         }
     }

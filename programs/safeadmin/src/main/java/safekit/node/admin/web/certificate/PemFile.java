@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.core.web.Pem;
+import safekit.linux.file.PinnedPath;
 
 /**
  * The content of a certificate or key file at one moment.
@@ -20,7 +21,7 @@ import safekit.core.web.Pem;
  * @param failure why an existing file could not be read
  */
 record PemFile(Path path, @Nullable String content, @Nullable String failure) {
-    private static final long MAX_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
     private static final Set<String> CERTIFICATE_LABELS =
             Set.of(Pem.CERTIFICATE, "X509 CERTIFICATE", "PKCS7");
     private static final Set<String> KEY_LABELS =
@@ -31,10 +32,14 @@ record PemFile(Path path, @Nullable String content, @Nullable String failure) {
             return new PemFile(path, null, null);
         }
         try {
-            if (!Files.isRegularFile(path) || Files.size(path) > MAX_BYTES) {
-                return new PemFile(path, null, "is not a regular file of at most 1 MB");
-            }
-            return new PemFile(path, Files.readString(path, StandardCharsets.ISO_8859_1), null);
+            // An administrator may link to the files of an ACME client, which has its own account.
+            byte[] bytes =
+                    Files.isRegularFile(path)
+                            ? PinnedPath.read(path.toRealPath(), MAX_BYTES + 1)
+                            : null;
+            return bytes == null || bytes.length > MAX_BYTES
+                    ? new PemFile(path, null, "is not a regular file of at most 1 MB")
+                    : new PemFile(path, new String(bytes, StandardCharsets.ISO_8859_1), null);
         } catch (IOException e) {
             return new PemFile(path, null, "cannot be read: " + e);
         }

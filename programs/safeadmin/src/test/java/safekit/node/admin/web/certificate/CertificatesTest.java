@@ -257,6 +257,28 @@ class CertificatesTest {
     }
 
     @Test
+    void a_key_among_the_authorities_does_not_become_readable() throws Exception {
+        installOwn();
+        openssl.sh("cat root.key >>web/conf/cacert.crt; chmod 600 web/conf/cacert.crt");
+
+        certificates.renew(true, false, reporter);
+
+        assertThat(check("all").errors()).isEmpty();
+        assertThat(Files.getPosixFilePermissions(conf.resolve("cacert.crt")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
+    void own_files_may_be_links_into_the_directory_of_another_account() throws Exception {
+        installOwn();
+        openssl.sh(
+                "mkdir acme; mv web/conf/server.key acme/1.key; ln -s 1.key acme/key;"
+                        + " chown -hR nobody acme; ln -s ../../acme/key web/conf/server.key");
+
+        assertThat(certificates.identity()).isNotNull();
+    }
+
+    @Test
     void a_key_that_is_copied_before_its_certificate_stays() throws Exception {
         certificates.setUp(reporter);
         var served = certificates.identity();
