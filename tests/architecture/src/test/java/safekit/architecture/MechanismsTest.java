@@ -116,9 +116,10 @@ class MechanismsTest {
                         // They report where an application's files are, and change nothing.
                         "Findings",
                         "ModuleDataHandlers",
-                        // They name what is mounted in the namespaces of a sandbox.
-                        "SandboxMounts",
-                        "SandboxService");
+                        // It accepts the result only if it belongs to the account of the link.
+                        "ExportedFile",
+                        // An administrator may link to the files of an ACME client.
+                        "PemFile");
     }
 
     /** By path, the owner of any parent directory could have root change another file. */
