@@ -86,6 +86,12 @@ row_mosquitto() {
     stand_in mosquitto_passwd <<<'echo "$2:hash" >>"$1"'
     works=('./setup create')
 }
+row_mosquitto_settings() {
+    row_mosquitto
+    chown -R mosquitto /etc/mosquitto /srv/home
+    attacks=(foreign_passwords)
+}
+foreign_passwords() { replace /etc/mosquitto/mosquitto.conf "password_file $decoy/file"$'\n'"persistence_location $DIRECTORY"; }
 
 row_rabbitmq() {
     new_account rabbitmq
@@ -164,7 +170,8 @@ row_container_included() {
     export COMPOSE_FILE=$DIRECTORY/compose.yaml
     mkdir -p $DIRECTORY
     own $DIRECTORY/web/{,variables}
-    printf '%s\n' services: '  web:' '    env_file:' '    - ./web/variables' >"$COMPOSE_FILE"
+    echo 'include: [web.yaml]' >"$COMPOSE_FILE"
+    printf '%s\n' services: '  web:' '    env_file:' '    - ./web/variables' >$DIRECTORY/web.yaml
     stand_in podman-compose <<<'cat /srv/home/data/web/variables'
 }
 

@@ -58,7 +58,33 @@ test_compose_file_is_out_of_reach_of_its_containers() {
     chown nobody /srv/app
     advice=$(./setup check 2>&1) && fail "a directory of nobody was accepted"
     eval "${advice##*run: }"
+    install -o 999 -m 400 /dev/null /srv/app/password
+    printf '%s\n' secrets: '  password:' '    file: ./password' >>/srv/app/compose.yaml
     ./start_prim
+
+    services 'web: {image: "localhost/app:1", network_mode: none, volumes: ["./web:/data"], env_file: "${PLACE}/variables"}'
+    refuses 'names a file through a variable' ./start_prim
+    ln -s /etc /srv/app/web/uploads
+    services 'web: {image: "localhost/app:1", network_mode: none, volumes: ["./web:/data", "./web/uploads:/uploads"]}'
+    refuses 'uploads is a link out of /srv/app/web' ./start_prim
+}
+
+test_mariadb_keeps_a_user_that_has_the_name_of_its_account() {
+    new_mariadb
+    ./start_prim
+    for host in localhost %; do
+        mariadb -e "drop user mysql@localhost; create user mysql@'$host' identified by 'secret'"
+        prints Warning ./config-login
+        prints '^GRANT USAGE' mariadb -N -umysql -psecret -e 'show grants'
+    done
+}
+
+test_mariadb_does_not_start_without_settings_that_only_root_can_read() {
+    new_mariadb
+    mariadb_settings max_connections=777
+    ./setup check
+    chmod 600 /etc/mysql/mariadb.conf.d/99-test.cnf
+    refuses 'cannot read all settings' ./setup check
 }
 
 test_variables_of_a_container_stay_in_its_directory() {
@@ -81,7 +107,7 @@ test_postgresql_works_behind_links_that_are_there_on_purpose() {
     cluster=$(echo /var/lib/postgresql/*/main)
     mv "$cluster" /srv/data && ln -s /srv/data "$cluster"
     mv /srv/data/pg_wal /srv/wal && ln -s /srv/wal /srv/data/pg_wal
-    mv /etc/postgresql /srv/settings && ln -s /srv/settings /etc/postgresql
+    mv /etc/postgresql /srv/settings && ln -s /srv/settings /etc/postgresql && chown -h nobody /etc/postgresql
     mv /srv/settings/*/main/pg_hba.conf /srv/access && ln -s /srv/access "$(echo /srv/settings/*/main)/pg_hba.conf"
     # shellcheck disable=SC2046 # one word for each variable
     export $(./setup discover) CLIENTS=127.0.0.1/32

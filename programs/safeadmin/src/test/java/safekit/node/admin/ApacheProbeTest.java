@@ -43,6 +43,7 @@ class ApacheProbeTest {
             // Without the suffix, the probe would use TLS on a random port that ends in 443.
             Program.Result result =
                     Program.of(TestNode.ROOT.resolve("templates/apache/bin/drill_probe").toString())
+                            .directory(TestNode.ROOT.resolve("packaging/tree/private/bin"))
                             .environment(Map.of("VIRTUAL_IP", "127.0.0.1", "PORT", port + "/."))
                             .run(Duration.ofMinutes(2));
             assertThat(result.code()).as(result.output()).isEqualTo(code);
