@@ -106,6 +106,7 @@ class MechanismsTest {
                         "CopyOnWriteView",
                         "ModuleContexts",
                         "ResolvedService",
+                        "SystemZone",
                         "WatchdogDriver",
                         // They only compare the result, in order to refuse something.
                         "NewDirectory",

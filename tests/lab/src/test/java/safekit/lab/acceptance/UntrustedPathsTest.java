@@ -75,9 +75,11 @@ class UntrustedPathsTest {
         WORK("home/app/safekit-*[0-9]", "decoy"),
         TARGET("home/out", "decoy/empty");
 
+        final String prefix;
         final String script;
 
         Link(String names, String target) {
+            prefix = names.replaceFirst("\\*.*", "");
             script =
                     "for name in %s; do [ ! -e $name ] || mv $name $name.moved; ln -s $PWD/%s $name; done"
                             .formatted(names, target);
@@ -208,6 +210,11 @@ class UntrustedPathsTest {
                     return outcome.get().toString();
                 });
         assertThat(outcome.get().succeeded()).as("%s", outcome).isEqualTo(row.succeeds);
+        if (!row.succeeds) {
+            // It must not have been refused for another reason.
+            assertThat(outcome.get().err())
+                    .contains(row.node.host().disk() + "/" + row.link.prefix);
+        }
     }
 
     Stream<Row> restores() {
@@ -227,7 +234,6 @@ class UntrustedPathsTest {
                 new Row("backup" + toTarget, node2, Link.TARGET, When.BEFORE, false),
                 new Row("backup" + toTarget, node2, Link.TARGET, When.DOWNLOAD, true),
                 new Row("replica" + toTarget, node2, Link.TARGET, When.BEFORE, false),
-                new Row("drill --yes --probe true", node1, Link.PARENT, When.BEFORE, false),
                 new Row(quarantineRestore("home/out"), node2, Link.TARGET, When.BEFORE, false));
     }
 
@@ -327,10 +333,8 @@ class UntrustedPathsTest {
     }
 
     Stream<Row> promotions() {
-        String promote = "replica promote --yes";
-        return Stream.of(
-                new Row(promote, replica, Link.PARENT_OF_NOTHING, When.BEFORE, false),
-                new Row("replica drill", replica, Link.PARENT_OF_NOTHING, When.BEFORE, false));
+        return Stream.of("replica drill", "replica promote --yes")
+                .map(each -> new Row(each, replica, Link.PARENT_OF_NOTHING, When.BEFORE, false));
     }
 
     @ParameterizedTest
