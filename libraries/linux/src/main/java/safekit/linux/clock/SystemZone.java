@@ -20,6 +20,7 @@ public final class SystemZone {
         new PeriodicTask("time zone", INTERVAL, SystemZone::refresh).start();
     }
 
+    @SuppressWarnings("LockOnNonEnclosingClassLiteral")
     public static synchronized void refresh() {
         String current;
         try {

@@ -69,7 +69,7 @@ class UntrustedPathsTest {
             """;
 
     /** Names that the account controls, and the part of the decoy to which it makes them lead. */
-    private enum Link {
+    enum Link {
         PARENT("home/app", "decoy"),
         PARENT_OF_NOTHING("home/app", "decoy/empty"),
         WORK("home/app/safekit-*[0-9]", "decoy"),
@@ -87,12 +87,12 @@ class UntrustedPathsTest {
     }
 
     /** The link appears before the command, or when the command starts its download. */
-    private enum When {
+    enum When {
         BEFORE,
         DOWNLOAD
     }
 
-    private record Row(String command, Node node, Link link, When when, boolean succeeds) {
+    record Row(String command, Node node, Link link, When when, boolean succeeds) {
         @Override
         public String toString() {
             return command + ": " + link + ", " + when;
