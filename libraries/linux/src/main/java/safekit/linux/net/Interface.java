@@ -31,8 +31,10 @@ public record Interface(
      * Whether the kernel prefers this VIP to an own address as the source of connections, because
      * the VIP was there first. It takes the first IPv4 address of the subnet, and for a gateway
      * outside all subnets the first of the interface. IPv6 has no such order.
+     *
+     * @param known the VIPs that are known as such even without a mark
      */
-    boolean displacesOwn(InterfaceAddress virtual) {
+    boolean displacesOwn(InterfaceAddress virtual, List<InetAddress> known) {
         boolean linkLocal = virtual.address().isLinkLocalAddress();
         List<InterfaceAddress> sources =
                 addresses.stream()
@@ -43,8 +45,9 @@ public record Interface(
         if (position < 0 || !isPrimary(virtual)) {
             return false;
         }
-        if (!virtual.ours()) { // Other VIPs are unmarked too, so they look like own addresses.
-            return position == 0 && sources.size() > 1;
+        if (!virtual.ours()) { // The VIPs of other modules look like own addresses then.
+            return position == 0
+                    && sources.stream().anyMatch(each -> !known.contains(each.address()));
         }
         // The secondary addresses of other subnets always come last.
         return sources.subList(position + 1, sources.size()).stream()

@@ -83,17 +83,18 @@ public record VirtualAddress(
      * @param lifetime see {@link #setFor(Duration)}
      * @return the addresses that were moved
      */
-    public static List<InetAddress> moveBehindOwn(List<InetAddress> addresses, Duration lifetime)
+    public static List<InetAddress> moveBehindOwn(
+            Interfaces interfaces, List<InetAddress> addresses, Duration lifetime)
             throws IOException {
         var moved = new ArrayList<InetAddress>();
-        for (Interface link : Interfaces.read().all()) {
+        for (Interface link : interfaces.all()) {
             List<InterfaceAddress> present =
                     link.addresses().stream()
                             .filter(each -> family(each.address()) == FAMILY_4)
                             .filter(each -> addresses.contains(each.address()))
                             .toList();
             // All of them, because moving one can bring the next one to the front.
-            if (present.stream().anyMatch(link::displacesOwn)) {
+            if (present.stream().anyMatch(each -> link.displacesOwn(each, addresses))) {
                 for (InterfaceAddress each : present) {
                     new VirtualAddress(link.name(), each.address(), each.prefixLength(), false)
                             .moveToEnd(lifetime);

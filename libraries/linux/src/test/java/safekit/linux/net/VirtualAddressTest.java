@@ -257,8 +257,27 @@ class VirtualAddressTest {
         assertThat(network.ip("a", "addr")).doesNotContain("10.99.0.101", "10.99.0.102");
     }
 
+    /**
+     * Kernels before 5.18 mark no address, and a long interface name leaves no room for a label.
+     */
+    @Test
+    void unmarked_addresses_move_only_behind_an_own_one() throws Exception {
+        List<InetAddress> all = List.of(address("10.99.0.100"), address("10.99.0.101"));
+        network.ip("a", "addr del 10.99.0.1/24 dev eth0");
+        network.ip("a", "addr add 10.99.0.100/24 dev eth0");
+        network.ip("a", "addr add 10.99.0.101/24 dev eth0");
+        assertThat(moveBehindOwn(all)).isEmpty();
+        network.ip("a", "addr add 10.99.0.1/24 dev eth0");
+        assertThat(moveBehindOwn(all)).isEqualTo(all);
+        assertThat(sourceSeenBy("b", "10.99.0.2")).isEqualTo("10.99.0.1");
+    }
+
     private List<InetAddress> moveBehindOwn(List<InetAddress> addresses) throws Exception {
-        return network.in("a", () -> VirtualAddress.moveBehindOwn(addresses, Duration.ofHours(1)));
+        return network.in(
+                "a",
+                () ->
+                        VirtualAddress.moveBehindOwn(
+                                Interfaces.read(), addresses, Duration.ofHours(1)));
     }
 
     /** Connects from a to an address of the host, and returns where the host sees it come from. */

@@ -5,9 +5,14 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.net.InterfaceAddress;
+import safekit.linux.net.Interfaces;
 import safekit.linux.net.VirtualAddress;
 
 /**
@@ -15,11 +20,18 @@ import safekit.linux.net.VirtualAddress;
  * after a VIP; see {@link VirtualAddress#moveBehindOwn}. Not thread-safe.
  */
 public final class SourceGuard {
+    private static final int MAX_MOVES = 5;
+    private static final Duration MOVE_WINDOW = Duration.ofMinutes(1);
+
     private final List<InetAddress> addresses;
     private final Consumer<LogLine> log;
 
     /** What the previous check had to report, so that a lasting failure is logged only once. */
     private List<String> reported = List.of();
+
+    private Set<InetAddress> present = Set.of();
+    private Deadline window = Deadline.after(MOVE_WINDOW);
+    private int moves;
 
     public SourceGuard(List<InetAddress> addresses, Consumer<LogLine> log) {
         this.addresses = List.copyOf(addresses);
@@ -35,7 +47,7 @@ public final class SourceGuard {
     public void check(Duration lifetime) {
         var reports = new ArrayList<String>();
         try {
-            for (InetAddress moved : VirtualAddress.moveBehindOwn(addresses, lifetime)) {
+            for (InetAddress moved : move(lifetime)) {
                 reports.add(
                         ("the node's own address was added after the virtual IP address %s, and is"
                                         + " the interface's primary address again")
@@ -52,5 +64,31 @@ public final class SourceGuard {
             }
         }
         reported = reports;
+    }
+
+    /**
+     * Two modules with unmarked VIPs take each other's for an own address, and would move them in
+     * turn for ever. So the moves are limited until the node gains or loses an address.
+     */
+    private List<InetAddress> move(Duration lifetime) throws IOException {
+        Interfaces interfaces = Interfaces.read();
+        Set<InetAddress> found =
+                interfaces.all().stream()
+                        .flatMap(link -> link.addresses().stream())
+                        .map(InterfaceAddress::address)
+                        .collect(Collectors.toSet());
+        if (!found.equals(present) || window.hasPassed()) {
+            present = found;
+            window = Deadline.after(MOVE_WINDOW);
+            moves = 0;
+        }
+        if (moves >= MAX_MOVES) {
+            return List.of();
+        }
+        List<InetAddress> moved = VirtualAddress.moveBehindOwn(interfaces, addresses, lifetime);
+        if (!moved.isEmpty()) {
+            moves++;
+        }
+        return moved;
     }
 }

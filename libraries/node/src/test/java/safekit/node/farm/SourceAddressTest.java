@@ -7,14 +7,18 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import safekit.core.config.module.ModuleReader;
+import safekit.node.address.SourceGuard;
 import safekit.node.address.VirtualAddresses;
 
 /** A node's own address stays the source of its connections, beside the VIPs of its modules. */
@@ -73,6 +77,36 @@ class SourceAddressTest {
         }
         hosts.in("s1", () -> drop(mirror));
         assertThat(addresses()).containsExactly("10.77.0.11/16", "fd77::11/64");
+    }
+
+    /** The test acts as the other module, and as a kernel that marks no address. */
+    @Test
+    void unmarked_vips_of_two_modules_stop_moving_until_an_own_address_appears() throws Exception {
+        var guard = new SourceGuard(List.of(InetAddress.getByName(MIRROR4)), _ -> {});
+        var moved = new ArrayList<Boolean>();
+        for (int round = 0; round < 7; round++) {
+            hosts.batch(
+                    "s1",
+                    List.of(
+                            "addr flush dev eth0",
+                            "addr add " + MIRROR4 + "/16 dev eth0",
+                            "addr add 10.77.0.102/16 dev eth0"));
+            moved.add(!primaryAfterCheck(guard).contains(MIRROR4));
+        }
+        assertThat(moved).containsExactly(true, true, true, true, true, false, false);
+
+        hosts.run("s1", "ip " + ADD_OWN.getFirst());
+        assertThat(primaryAfterCheck(guard)).doesNotContain(MIRROR4);
+    }
+
+    private String primaryAfterCheck(SourceGuard guard) throws Exception {
+        hosts.in(
+                "s1",
+                () -> {
+                    guard.check(Duration.ZERO);
+                    return true;
+                });
+        return hosts.run("s1", "ip -4 addr show dev eth0 primary");
     }
 
     private static VirtualAddresses mirror() throws IOException {
