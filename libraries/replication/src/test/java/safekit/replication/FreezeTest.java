@@ -270,6 +270,24 @@ class FreezeTest {
         assertThat(files.failure()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "find . -xdev -name '*.none' -delete",
+                "find . -xdev >/dev/null",
+                "printf '%s\\n' $1 $2 >list; rsync -anx --exclude-from=list $PWD $PWD/none"
+            })
+    void a_program_that_only_passes_the_directories_keeps_the_snapshot(String passing)
+            throws IOException {
+        sh(pair.primary.directory, "echo first >file");
+        FrozenFiles files = freezeWithSpool(MIB);
+        sh(pair.primary.directory, "echo second >file");
+        assertThat(inParent(passing + "; tar -c $1 $2 | tar -xO $1/file")).isEqualTo("first\n");
+        files.abortIfMissed();
+        assertThat(files.spooledFor()).isEmpty();
+        assertThat(files.failure()).isEmpty();
+    }
+
     @Test
     void two_directories_are_never_copied_at_different_instants() throws IOException {
         sh(pair.primary.directory, "echo first >file");

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,18 +23,30 @@ import org.jspecify.annotations.Nullable;
  * @param paths all arguments that may be paths, made absolute
  * @param exclusions the patterns of what it is told to leave out
  * @param places its working directory, and those to which its options change
+ * @param copies false if it evidently only cleans up or reports
  */
 public record ReaderCommand(
-        String program, List<Path> paths, List<String> exclusions, List<Path> places) {
+        String program,
+        List<Path> paths,
+        List<String> exclusions,
+        List<Path> places,
+        boolean copies) {
     private static final Pattern ONE_FILE_SYSTEM =
             Pattern.compile("--?one-f[a-z-]*|--exclude-other-filesystems|--?xdev|-mount");
     private static final Pattern SHORT_OPTION = Pattern.compile("-[a-zA-Z]*x[a-zA-Z]*");
     private static final Set<String> WITH_SHORT_OPTION =
             Set.of("rsync", "cp", "restic", "borg", "rclone");
+    private static final Pattern FIND_RUNS = Pattern.compile("-(exec|ok)(dir)?");
+    private static final Pattern HOUSEKEEPING =
+            Pattern.compile("(.*/)?(rm|rmdir|chmod|chown|chgrp|touch|truncate)");
     private static final int MAX_LIST_BYTES = 1 << 20;
 
-    /** Returns null if the process crosses mount points, as far as its options show. */
-    static @Nullable ReaderCommand of(Path process) throws IOException {
+    /**
+     * Returns null if the process crosses mount points, as far as its options show.
+     *
+     * @param caller the process whose output is that of the whole backup command
+     */
+    static @Nullable ReaderCommand of(Path process, Path caller) throws IOException {
         var arguments = new ArrayList<>(List.of(read(process.resolve("cmdline")).split("\0", -1)));
         arguments.removeFirst();
         String program = read(process.resolve("comm")).strip();
@@ -42,10 +55,36 @@ public record ReaderCommand(
                     .filter(each -> each.startsWith("TAR_OPTIONS="))
                     .forEach(each -> arguments.addAll(0, List.of(each.split("[=\\s]+", -1))));
         }
-        return parse(program, arguments, Files.readSymbolicLink(process.resolve("cwd")));
+        Path directory = Files.readSymbolicLink(process.resolve("cwd"));
+        Path start = directory;
+        if (program.equals("rsync")) { // It has changed to its source directory by now.
+            for (String each : read(process.resolve("environ")).split("\0", -1)) {
+                if (each.startsWith("PWD=/")) {
+                    start = resolve(directory, each.substring("PWD=".length()));
+                }
+            }
+        }
+        boolean redirected =
+                !List.of("/dev/null", target(caller, 1), target(caller, 2))
+                        .contains(target(process, 1));
+        return parse(program, arguments, directory, start, redirected);
     }
 
-    static @Nullable ReaderCommand parse(String program, List<String> arguments, Path directory)
+    /** Empty if the descriptor is closed. */
+    private static String target(Path process, int descriptor) throws IOException {
+        try {
+            return Files.readSymbolicLink(process.resolve("fd/" + descriptor)).toString();
+        } catch (NoSuchFileException _) {
+            return "";
+        }
+    }
+
+    /**
+     * @param start the directory in which it was started
+     * @param redirected whether its output goes to a pipe or file that the command may read
+     */
+    static @Nullable ReaderCommand parse(
+            String program, List<String> arguments, Path directory, Path start, boolean redirected)
             throws IOException {
         Pattern shortOption = WITH_SHORT_OPTION.contains(program) ? SHORT_OPTION : ONE_FILE_SYSTEM;
         if (arguments.stream()
@@ -63,11 +102,14 @@ public record ReaderCommand(
                         .toList()) {
             Path place = places.getLast();
             if (word.startsWith("-")) {
-                option = program.equals("tar") || !word.matches("-[CT]") ? word : "";
+                option = program.equals("tar") || !word.matches("-[CTX]") ? word : "";
                 continue;
             }
             switch (option) {
                 case "--exclude", "-e", "-path", "-name" -> exclusions.add(word);
+                case "-X", "--exclude-from", "--exclude-file" ->
+                        listed(resolve(start, word))
+                                .forEach(each -> exclusions.add(each.replaceFirst("^- ", "")));
                 case "-C", "--directory" -> places.add(resolve(place, word));
                 case "-T", "--files-from", "--files-from-verbatim", "--files-from-raw" ->
                         listed(resolve(directory, word))
@@ -76,7 +118,27 @@ public record ReaderCommand(
             }
             option = "";
         }
-        return new ReaderCommand(program, paths, exclusions, places);
+        return new ReaderCommand(
+                program,
+                paths,
+                exclusions,
+                places,
+                !program.equals("find") || findCopies(arguments, redirected));
+    }
+
+    /** Whether find may pass its files to a program that copies them, as with a pipe to cpio. */
+    private static boolean findCopies(List<String> arguments, boolean redirected) {
+        boolean cleans = arguments.contains("-delete");
+        for (int i = 1; i < arguments.size(); i++) {
+            if (FIND_RUNS.matcher(arguments.get(i - 1)).matches()) {
+                if (!HOUSEKEEPING.matcher(arguments.get(i)).matches()) {
+                    return true;
+                }
+                cleans = true;
+            }
+        }
+        return !cleans
+                && (redirected || arguments.stream().anyMatch(each -> each.startsWith("-fprint")));
     }
 
     /** An argument that this process's locale cannot encode stands for a path of no interest. */

@@ -68,9 +68,11 @@ public final class SnapshotReaders implements AutoCloseable {
         return listed && dataRead;
     }
 
-    /** Whatever has looked at the snapshot before was not a backup. */
+    /** If that program copies, whatever has looked at the snapshot before was not a backup. */
     public void markSkipped(ReaderCommand by) {
-        read = false;
+        if (by.copies()) {
+            read = false;
+        }
         mistake =
                 by.program()
                         + " stays on one file system, and has skipped it. Add that directory to its paths, or to its --exclude options";
@@ -84,7 +86,13 @@ public final class SnapshotReaders implements AutoCloseable {
                     process.resolve("ns/uts"), Path.of("/proc/" + command + "/ns/uts"))) {
                 return false;
             }
-            ReaderCommand reader = ReaderCommand.of(process);
+            // A shell redirects its own output while it waits for a program; its parent does not.
+            long caller =
+                    ProcessHandle.of(command)
+                            .flatMap(ProcessHandle::parent)
+                            .map(ProcessHandle::pid)
+                            .orElse(command);
+            ReaderCommand reader = ReaderCommand.of(process, Path.of("/proc/" + caller));
             return reader != null && uncover.test(reader);
         } catch (IOException ended) {
             LOG.log(System.Logger.Level.DEBUG, "a user of a snapshot cannot be identified", ended);

@@ -6,18 +6,24 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReaderCommandTest {
-    private static boolean skips(String directory, String line, boolean reached)
+    private static @Nullable ReaderCommand parse(Path directory, String line, boolean redirected)
             throws IOException {
         List<String> words = List.of(line.split(" "));
-        ReaderCommand command =
-                ReaderCommand.parse(
-                        words.getFirst(), words.subList(1, words.size()), Path.of(directory));
+        return ReaderCommand.parse(
+                words.getFirst(), words.subList(1, words.size()), directory, directory, redirected);
+    }
+
+    private static boolean skips(String directory, String line, boolean reached)
+            throws IOException {
+        ReaderCommand command = parse(Path.of(directory), line, false);
         return command != null && command.skips(Path.of("/var/lib/mysql"), reached);
     }
 
@@ -48,6 +54,37 @@ class ReaderCommandTest {
     void a_directory_that_is_not_reached_yet_must_be_below_a_path() throws IOException {
         assertThat(skips("/", "tar --one-file-system -c /etc/mysql /var", false)).isTrue();
         assertThat(skips("/", "tar --one-file-system -C /var -c www", false)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, rsync -ax --exclude-from=list / /mnt/copy, - /var/lib/mysql/",
+        "false, tar --one-file-system -X list -c /, ./var/lib/mysql",
+        "false, restic backup -x --exclude-file list /, /var/lib/mysql/*",
+        "true, rsync -ax --exclude-from=list / /mnt/copy, + /var/lib/mysql/",
+        "true, rsync -ax --exclude-from=list / /mnt/copy, /var/lib/mysql/tmp",
+        "true, rsync -ax -X list / /mnt/copy, /var/lib/mysql"
+    })
+    void a_file_can_exclude_the_directory(
+            boolean skipped, String line, String pattern, @TempDir Path directory)
+            throws IOException {
+        Files.writeString(directory.resolve("list"), "/tmp\n" + pattern + "\n");
+        assertThat(skips(directory.toString(), line, true)).isEqualTo(skipped);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, true, find /var -xdev -print0",
+        "true, false, find /var -xdev -fprint0 list",
+        "true, false, find /var -xdev -exec cp --parents {} /mnt ; -exec rm {} ;",
+        "false, false, find /var -xdev -size +1G",
+        "false, true, find /var -xdev -name *.tmp -print -delete",
+        "false, true, find /var -xdev -name core -exec /bin/rm {} +"
+    })
+    void find_copies_only_through_another_program(boolean copies, boolean redirected, String line)
+            throws IOException {
+        assertThat(Objects.requireNonNull(parse(Path.of("/"), line, redirected)).copies())
+                .isEqualTo(copies);
     }
 
     @Test

@@ -190,7 +190,10 @@ public final class Freeze implements FrozenFiles {
         if (skipped.isEmpty() || spoolLimit == 0 || store.hasEnded()) {
             return null;
         }
-        if (hold == null && isAnyOnVolumeOfParent(skipped) && !hasReadChangedFiles(skipped)) {
+        if (hold == null
+                && command.copies()
+                && isAnyOnVolumeOfParent(skipped)
+                && !hasReadChangedFiles(skipped)) {
             var next = new SpoolHold(new Spool(source.storage, spoolLimit), store);
             if (holder.test(next)) {
                 hold = next;
