@@ -169,7 +169,13 @@ class HttpAnswersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"302, '', up", "'200,300-399', '', up", "200, '', error", "200-399, Moved, up"})
+    @CsvSource({
+        "302, '', up",
+        "'200,300-399', '', up",
+        "'200-299,300-399', '', up",
+        "200, '', error",
+        "200-399, Moved, up"
+    })
     void a_redirect_that_the_checker_decides_on_is_not_followed(
             String status, String text, String expected) {
         serve(server, redirect("/c"), page(500));

@@ -56,7 +56,10 @@ public record HttpTarget(
                         each -> each.matches() && first(each) <= code && code <= last(each));
     }
 
-    /** Any other list of statuses says itself whether a redirect is a success. */
+    /**
+     * Any other list of statuses says itself whether a redirect is a success. An explicit default
+     * cannot, because safeconf.xml has always had the attribute, whoever chose its value.
+     */
     public boolean followsRedirects() {
         return status.strip().equals(ANY_SUCCESS);
     }
