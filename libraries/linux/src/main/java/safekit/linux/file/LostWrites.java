@@ -1,8 +1,10 @@
 package safekit.linux.file;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 
@@ -15,24 +17,35 @@ import safekit.linux.sys.Files;
  * Thread-safe.
  */
 public final class LostWrites {
+    private static final int STRIPES = 1024;
+
     /** The descriptors whose error was consumed, until they are synced or closed. */
     private final Map<Integer, InodeId> consumed = new ConcurrentHashMap<>();
 
     /** The files whose error no sync has reported. */
     private final Set<InodeId> unreported = ConcurrentHashMap.newKeySet();
 
+    /** Makes taking and recording an error one step for each file. Some files share a lock. */
+    private final List<Object> locks = Stream.generate(Object::new).limit(STRIPES).toList();
+
     public LostWrites() {}
 
+    Object lock(InodeId file) {
+        return locks.get(Math.floorMod(file.inode(), STRIPES));
+    }
+
     /** Checks a descriptor that has just been read. Returns whether it has a new error. */
-    public synchronized boolean check(InodeId file, int descriptor) {
-        int result = Files.takeWritebackError(descriptor);
-        // A sandbox may lack or forbid the call.
-        if (result == 0 || result == -Errno.ENOSYS || result == -Errno.EPERM) {
-            return false;
+    public boolean check(InodeId file, int descriptor) {
+        synchronized (lock(file)) {
+            int result = Files.takeWritebackError(descriptor);
+            // A sandbox may lack or forbid the call.
+            if (result == 0 || result == -Errno.ENOSYS || result == -Errno.EPERM) {
+                return false;
+            }
+            consumed.put(descriptor, file);
+            unreported.add(file);
+            return true;
         }
-        consumed.put(descriptor, file);
-        unreported.add(file);
-        return true;
     }
 
     /**
@@ -44,10 +57,12 @@ public final class LostWrites {
     }
 
     /** Returns the result of a sync, or the error that a check has taken from it. */
-    public synchronized int synced(InodeId file, int descriptor, int result) {
-        boolean ofDescriptor = consumed.remove(descriptor) != null;
-        boolean ofFile = unreported.remove(file);
-        return result == 0 && (ofDescriptor || ofFile) ? -Errno.EIO : result;
+    public int synced(InodeId file, int descriptor, int result) {
+        synchronized (lock(file)) {
+            boolean ofDescriptor = consumed.remove(descriptor) != null;
+            boolean ofFile = unreported.remove(file);
+            return result == 0 && (ofDescriptor || ofFile) ? -Errno.EIO : result;
+        }
     }
 
     public void closed(int descriptor) {
