@@ -8,9 +8,14 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import safekit.core.ha.generation.GenerationComparison;
+import safekit.linux.process.Program;
 import safekit.replication.settings.Report;
 
 /**
@@ -63,6 +68,46 @@ class LostChangesTest {
         random.nextBytes(bytes);
         try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.write(ByteBuffer.wrap(bytes), at);
+        }
+    }
+
+    private static void sh(Pair pair, String script) throws IOException {
+        Program.Result result =
+                Program.of(List.of("sh", "-ec", "cd \"$0\"; " + script, pair.base.toString()))
+                        .mergeErrors()
+                        .run(Duration.ofMinutes(1));
+        assertThat(result.code()).as(result.stdout().tail()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2 * BLOCK, LARGE})
+    void a_write_error_that_a_resync_has_repaired_fails_no_read(int size) throws Exception {
+        try (var pair = new Pair(Host.Options.RECEIPT)) {
+            pair.secondary.close();
+            // Without a journal, a failed write does not make the file system read-only.
+            sh(
+                    pair,
+                    "truncate -s 128M image; mkfs.ext4 -q -O ^has_journal image; mount -o loop image data1");
+            try {
+                pair.secondary = new Host(1, pair.base, pair.addresses, Host.Options.RECEIPT);
+                pair.alone();
+                byte[] content = new byte[size];
+                random.nextBytes(content);
+                Files.write(pair.primary.directory.resolve("f"), content);
+                pair.copy(GenerationComparison.Copy.EVERYTHING);
+                pair.cutStream();
+                sh(pair, "echo lost 1<>data1/f; chattr +i image; ! sync -f data1; chattr -i image");
+                assertThat(pair.secondary.lower.getFirst().sync())
+                        .as("the checkpoint")
+                        .isNegative();
+
+                pair.copy(GenerationComparison.Copy.EVERYTHING);
+                pair.takeOver();
+                assertThat(pair.primary.directory.resolve("f")).hasBinaryContent(content);
+            } finally {
+                pair.primary.close();
+                sh(pair, "chattr -i image; umount -l data1");
+            }
         }
     }
 

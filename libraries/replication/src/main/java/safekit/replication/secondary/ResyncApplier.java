@@ -63,7 +63,10 @@ final class ResyncApplier {
         if (here.isPresent()) {
             totals.data(here.get(), data.remaining());
             long boundary = (offset + data.remaining()) / WRITEBACK_BYTES * WRITEBACK_BYTES;
-            tree.write(here.get(), offset, data);
+            try (TreeAccess.OpenFile file = tree.open(here.get(), true)) {
+                file.forgetWriteError();
+                file.write(offset, data);
+            }
             if (boundary > offset) {
                 tree.startWriteback(here.get(), boundary - WRITEBACK_BYTES, WRITEBACK_BYTES);
             }
@@ -77,6 +80,7 @@ final class ResyncApplier {
             ByteBuffer data = ByteBuffer.wrap(w.data().toArray());
             int length = data.remaining();
             try (TreeAccess.OpenFile file = tree.open(here.get(), true)) {
+                file.forgetWriteError();
                 file.write(0, data);
                 finish(file, length, w.extended(), w.attributes(), w.accessed());
             }
@@ -148,6 +152,7 @@ final class ResyncApplier {
     private BitSet differing(
             TreeAccess.OpenFile file, long offset, long length, int blockSize, Digests theirs)
             throws IOException {
+        file.forgetWriteError();
         return BlockCompare.differing(theirs, zones.digests(file, offset, (int) length, blockSize));
     }
 
@@ -156,6 +161,7 @@ final class ResyncApplier {
         Optional<FileId> here = applier.file(h.file());
         if (here.isPresent()) {
             try (TreeAccess.OpenFile file = tree.open(here.get(), true)) {
+                file.forgetWriteError();
                 if (file.data(h.offset()) < h.offset() + h.length()) {
                     file.punch(h.offset(), h.length());
                 }

@@ -27,6 +27,11 @@ public interface ForwardingFile extends TreeAccess.OpenFile {
     }
 
     @Override
+    default void forgetWriteError() {
+        below().forgetWriteError();
+    }
+
+    @Override
     default void truncate(long size) throws IOException {
         below().truncate(size);
     }

@@ -115,6 +115,15 @@ record HandleFile(FileId file, int descriptor) implements TreeAccess.OpenFile {
     }
 
     @Override
+    public void forgetWriteError() {
+        int result = Files.takeWritebackError(descriptor);
+        // A sandbox may lack or forbid the call.
+        if (result != 0 && result != -Errno.ENOSYS && result != -Errno.EPERM) {
+            int _ = Files.forgetCached(descriptor); // The cache may have what the disk lacks.
+        }
+    }
+
+    @Override
     public void close() {
         Files.close(descriptor);
     }

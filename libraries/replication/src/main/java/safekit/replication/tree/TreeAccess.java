@@ -173,6 +173,13 @@ public interface TreeAccess {
         /** Makes this range a hole; the size stays. */
         void punch(long offset, long length) throws IOException;
 
+        /**
+         * Forgets that the disk has lost a write, before a resync repairs the file. The kernel
+         * would otherwise report it to the application after a failover. A new loss still fails
+         * {@link TreeAccess#syncAll}.
+         */
+        void forgetWriteError();
+
         @Override
         void close();
     }
