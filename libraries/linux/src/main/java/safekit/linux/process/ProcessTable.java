@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.sys.ProcFile;
 
 /** The visible processes. Those that start or exit during the scan may be missing. Immutable. */
 public record ProcessTable(List<ProcessEntry> processes) {
@@ -59,7 +60,7 @@ public record ProcessTable(List<ProcessEntry> processes) {
     private static @Nullable ProcessEntry entry(Path directory) throws IOException {
         try {
             String stat = Files.readString(directory.resolve("stat"), StandardCharsets.ISO_8859_1);
-            return parse(stat, Files.readAllBytes(directory.resolve("cmdline")));
+            return parse(stat, ProcFile.commandLine(directory));
         } catch (IOException failed) {
             // A process that ends meanwhile gives one of several errors.
             if (Files.exists(directory)) {

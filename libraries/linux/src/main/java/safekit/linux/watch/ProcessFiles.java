@@ -1,7 +1,6 @@
 package safekit.linux.watch;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -74,7 +73,7 @@ public record ProcessFiles(String program, List<Path> written, List<Path> volume
     }
 
     private static List<Path> mapped(Path process) throws IOException {
-        return new String(Files.readAllBytes(process.resolve("maps")), StandardCharsets.UTF_8)
+        return ProcFile.maps(process)
                 .lines()
                 .filter(line -> line.contains(" rw-s ") && line.contains(" /"))
                 .map(line -> Path.of(line.substring(line.indexOf(" /") + 1)))

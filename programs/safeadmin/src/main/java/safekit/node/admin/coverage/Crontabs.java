@@ -11,10 +11,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import safekit.core.replication.coverage.ScheduledJobs;
+import safekit.linux.file.PinnedPath;
 import safekit.node.admin.platform.module.OptionalFiles;
 
 /** The crontabs of this node. */
 public final class Crontabs {
+    private static final System.Logger LOG = System.getLogger(Crontabs.class.getName());
+    private static final int MAX_BYTES = 1 << 20;
     private static final List<String> DIRECTORIES =
             List.of("/etc/cron.d", "/var/spool/cron", "/var/spool/cron/crontabs");
 
@@ -26,10 +29,20 @@ public final class Crontabs {
         for (String each : DIRECTORIES) {
             files.addAll(OptionalFiles.list(Path.of(each), "[!.]*"));
         }
+        return read(files);
+    }
+
+    /** Users write their own crontabs. A huge one is left out, because init may rewrite these. */
+    static Map<String, String> read(List<Path> files) throws IOException {
         var texts = new TreeMap<String, String>();
         for (Path file : files) {
             if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                texts.put(file.toString(), Files.readString(file, StandardCharsets.ISO_8859_1));
+                byte[] content = PinnedPath.read(file, MAX_BYTES + 1);
+                if (content.length > MAX_BYTES) {
+                    LOG.log(System.Logger.Level.WARNING, "{0} is ignored: it exceeds 1 MiB", file);
+                } else {
+                    texts.put(file.toString(), new String(content, StandardCharsets.ISO_8859_1));
+                }
             }
         }
         return texts;

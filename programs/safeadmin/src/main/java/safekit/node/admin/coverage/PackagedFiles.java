@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.process.Program;
 import safekit.node.admin.platform.module.OptionalFiles;
 
@@ -27,6 +28,8 @@ final class PackagedFiles {
     private static final Path DPKG = Path.of("/var/lib/dpkg/info");
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Pattern CONFFILE = Pattern.compile(" (/.*) (\\p{XDigit}{32})");
+
+    private static final int MAX_CONFFILE_BYTES = 4 << 20;
 
     record Owner(String name, boolean edited) {}
 
@@ -90,14 +93,17 @@ final class PackagedFiles {
         }
     }
 
-    private static String md5(Path file) throws IOException {
+    /** An account may own the file. A huge one, or its link, counts as edited. */
+    static String md5(Path file) throws IOException {
         try {
             return Files.isRegularFile(file)
                     ? HexFormat.of()
                             .formatHex(
                                     MessageDigest.getInstance("MD5")
-                                            .digest(Files.readAllBytes(file)))
+                                            .digest(PinnedPath.read(file, MAX_CONFFILE_BYTES)))
                     : "";
+        } catch (PinnedPath.UntrustedLink _) {
+            return "";
         } catch (NoSuchAlgorithmException e) {
             throw new IOException(e);
         }

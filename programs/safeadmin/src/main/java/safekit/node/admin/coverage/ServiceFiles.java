@@ -13,6 +13,7 @@ import safekit.core.config.init.ObservedService;
 import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.process.ControlGroup;
 import safekit.linux.process.ProcessTable;
+import safekit.linux.sys.ProcFile;
 import safekit.node.admin.platform.module.OptionalFiles;
 import safekit.node.admin.platform.module.PathAccount;
 import safekit.node.errd.ModuleServices;
@@ -96,13 +97,9 @@ final class ServiceFiles {
         try {
             // The paths of a container or a chroot mean other files.
             if (Files.isSameFile(process.resolve("root"), Path.of("/"))) {
-                for (String name : List.of("cmdline", "maps")) {
-                    text.append(
-                                    new String(
-                                            Files.readAllBytes(process.resolve(name)),
-                                            StandardCharsets.UTF_8))
-                            .append('\n');
-                }
+                text.append(new String(ProcFile.commandLine(process), StandardCharsets.UTF_8))
+                        .append('\n');
+                text.append(ProcFile.maps(process));
                 for (Path link :
                         OptionalFiles.list(process.resolve("fd"), "*").stream()
                                 .limit(FILES_PER_PROCESS)
