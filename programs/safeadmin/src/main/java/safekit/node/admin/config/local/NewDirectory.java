@@ -13,6 +13,7 @@ import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.OtherModule;
+import safekit.linux.file.PinnedPath;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.ModuleContexts;
 import safekit.node.admin.platform.module.Modules;
@@ -64,7 +65,8 @@ public final class NewDirectory {
      */
     public static void prepare(Modules modules, Path directory) throws IOException, CommandFailed {
         check(modules, directory);
-        FreedDirectories.unmark(List.of(Files.createDirectories(directory)));
+        PinnedPath.createDirectories(directory, 0777).close();
+        FreedDirectories.unmark(List.of(directory));
     }
 
     private static void refuseOverlap(Path directory, Path taken, String owner)
