@@ -1,6 +1,7 @@
 package safekit.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.FileOutputStream;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.ha.mirror.Event;
 import safekit.linux.fuse.CopyOnWriteView;
+import safekit.linux.mount.PinnedMount;
 import safekit.linux.process.Program;
 import safekit.replication.settings.FrozenFiles;
 
@@ -162,15 +164,31 @@ class FreezeTest {
     }
 
     @Test
+    void only_the_snapshot_of_the_module_is_pinned_for_a_drill() throws IOException {
+        Path directory = pair.secondary.directory;
+        sh(pair.primary.directory, "mkdir below");
+        assertThatIOException().isThrownBy(() -> PinnedMount.ofSnapshot(directory, "repltest"));
+        freeze(MIB);
+
+        PinnedMount.ofSnapshot(directory, "repltest").close();
+        assertThatIOException().isThrownBy(() -> PinnedMount.ofSnapshot(directory, "other"));
+        for (Path other : List.of(directory.resolve("below"), pair.primary.directory, pair.base)) {
+            assertThatIOException().isThrownBy(() -> PinnedMount.ofSnapshot(other, "repltest"));
+        }
+    }
+
+    @Test
     void the_view_of_a_drill_finds_files_that_the_kernel_has_forgotten() throws IOException {
         sh(pair.primary.directory, "mkdir -p a/b/c; echo old | tee a/b/file a/b/c/file");
         freeze(MIB);
         Path view = Files.createDirectory(pair.base.resolve("view"));
-        try (var _ =
-                CopyOnWriteView.mount(
-                        pair.secondary.directory,
-                        Files.createDirectory(pair.base.resolve("scratch")),
-                        view)) {
+        try (var snapshot = PinnedMount.ofSnapshot(pair.secondary.directory, "repltest");
+                var _ =
+                        CopyOnWriteView.mount(
+                                snapshot.root(),
+                                0,
+                                Files.createDirectory(pair.base.resolve("scratch")),
+                                view)) {
             sh(view, "test -d a/b/c");
             sh(pair.primary.directory, "mv a/b/c .; rm -r a; echo new >c/file");
             awaitApplied();

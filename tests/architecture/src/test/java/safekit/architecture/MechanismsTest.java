@@ -149,9 +149,7 @@ class MechanismsTest {
                         "EditableFiles",
                         "ModuleArchive",
                         // It gives a new file to the administrator who has named it.
-                        "ExportedFile",
-                        // It refuses a new store whose path another account can change.
-                        "StoreVolume");
+                        "ExportedFile");
     }
 
     /** The programs resolve their paths again, and follow links. */
@@ -171,7 +169,7 @@ class MechanismsTest {
                         "MountCalls",
                         // It calls chmod(2) only on /proc/self/fd/N.
                         "AttributeCalls",
-                        // It refuses a new store whose path another account can change.
+                        // It checks which file losetup has opened.
                         "StoreVolume");
     }
 

@@ -53,6 +53,9 @@ public final class DrillOperations {
     public static final Parameter<Long> ID = Parameter.longNumber("id").required();
     public static final Parameter<String> VALUE = Parameter.anyText("value");
 
+    /** The pair's {@code MountOptions} as JSON. */
+    public static final Parameter<String> MOUNT_OPTIONS = Parameter.anyText("mountoptions");
+
     public static final Operation<DrillReport> DRILL =
             SUBJECT.action("drill", Role.CONTROL, DrillReport.class)
                     .summary("test the failover of a mirror on the real cluster")
@@ -102,7 +105,13 @@ public final class DrillOperations {
      */
     public static final Operation<DrillReply> COPY =
             SUBJECT.unauditedPeerAction("drill copy", DrillReply.class)
-                    .with(Common.MODULE, VALUE, PROBE, TIMEOUT, Common.DRY_RUN_OPTION)
+                    .with(
+                            Common.MODULE,
+                            VALUE,
+                            MOUNT_OPTIONS,
+                            PROBE,
+                            TIMEOUT,
+                            Common.DRY_RUN_OPTION)
                     .add();
 
     /** Gives the other node the record of isolated drills. The value is that record as JSON. */

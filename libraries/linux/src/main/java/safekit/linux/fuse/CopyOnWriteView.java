@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import safekit.linux.file.LowerTree;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.mount.MountCalls;
 import safekit.linux.view.Skeleton;
 
@@ -31,14 +32,16 @@ public final class CopyOnWriteView implements Closeable {
      * Mounts a view of {@code source}, without the mounts below it. It keeps the source's nosuid,
      * nodev and noexec.
      *
+     * @param restrictions added to those of the source, such as {@link MountCalls#NO_SETUID}
      * @param scratch an empty directory on a file system that can be replicated; the caller deletes
      *     its contents after {@link #close}
      */
-    public static CopyOnWriteView mount(Path source, Path scratch, Path mountPoint)
+    public static CopyOnWriteView mount(
+            PinnedPath source, long restrictions, Path scratch, Path mountPoint)
             throws IOException {
         var view = new CopyOnWriteView();
         try {
-            view.open(source, scratch, mountPoint.toRealPath());
+            view.open(source, restrictions, scratch, mountPoint.toRealPath());
             return view;
         } catch (IOException e) {
             view.close();
@@ -46,11 +49,14 @@ public final class CopyOnWriteView implements Closeable {
         }
     }
 
-    private void open(Path source, Path scratch, Path mountPoint) throws IOException {
+    private void open(PinnedPath source, long restrictions, Path scratch, Path mountPoint)
+            throws IOException {
         int readOnly = MountCalls.cloneReadOnly(source);
         resources.add(() -> MountCalls.close(readOnly));
         LowerTree original =
-                own(LowerTree.openSnapshot(Path.of("/proc/self/fd/" + readOnly), source));
+                own(
+                        LowerTree.openSnapshot(
+                                Path.of("/proc/self/fd/" + readOnly), source.realPath()));
         LowerTree tree = own(LowerTree.open(Files.createDirectory(scratch.resolve("tree"))));
         LowerTree staging = own(LowerTree.open(Files.createDirectory(scratch.resolve("staging"))));
         var requests = new ViewRequests(original, tree, Skeleton.create(original, tree, staging));
@@ -61,7 +67,7 @@ public final class CopyOnWriteView implements Closeable {
                         "view",
                         TYPE,
                         requests.served,
-                        FuseMount.restrictions(original),
+                        FuseMount.restrictions(original) | restrictions,
                         CopyOnWriteView::fail));
     }
 

@@ -71,23 +71,30 @@ public final class MountCalls {
      * @param restrictions added to those of the source, such as {@link #NO_SETUID}
      */
     public static void bind(PinnedPath source, PinnedPath target, long restrictions)
-            throws CallFailed {
+            throws IOException {
+        bindAndPin(source, target, restrictions).close();
+    }
+
+    /** Like {@link #bind}, and returns the new mount, to which the target's name may not lead. */
+    public static PinnedPath bindAndPin(PinnedPath source, PinnedPath target, long restrictions)
+            throws IOException {
         int tree = cloneTree(source);
         try {
             setAttributes(tree, restrictions, 0, PRIVATE);
             attach(tree, target);
             setAttributes(tree, 0, 0, SHARED);
+            return PinnedPath.open(Path.of("/proc/self/fd/" + tree));
         } finally {
             close(tree);
         }
     }
 
     /**
-     * Returns the descriptor of a detached, read-only copy of the mount at {@code path}. Nothing
+     * Returns the descriptor of a detached, read-only copy of the mount at {@code source}. Nothing
      * changes through it, not even an access time.
      */
-    public static int cloneReadOnly(Path path) throws IOException {
-        int tree = cloneTree(path);
+    public static int cloneReadOnly(PinnedPath source) throws IOException {
+        int tree = cloneTree(source);
         try {
             setAttributes(tree, READ_ONLY, 0, PRIVATE);
             return tree;

@@ -16,8 +16,7 @@ public record PinnedMount(Mount mount, PinnedPath root) implements AutoCloseable
         PinnedPath root = PinnedPath.open(Path.of(mount.point()));
         try {
             // The owner of a parent directory can make the path lead to another file system.
-            if (!Files.readAllLines(Path.of("/proc/self/fdinfo/" + root.descriptor()))
-                    .contains("mnt_id:\t" + mount.id())) {
+            if (!isOn(root, mount)) {
                 throw new IOException(mount.point() + " no longer leads to its mount");
             }
             return new PinnedMount(mount, root);
@@ -25,6 +24,26 @@ public record PinnedMount(Mount mount, PinnedPath root) implements AutoCloseable
             root.close();
             throw e;
         }
+    }
+
+    /** Pins the snapshot that covers a module's directory. Fails if the path leads elsewhere. */
+    public static PinnedMount ofSnapshot(Path directory, String module) throws IOException {
+        try (PinnedPath reached = PinnedPath.open(directory)) {
+            for (Mount mount : MountTable.read().mounts()) {
+                if (mount.isSnapshot()
+                        && mount.source().equals("safekit:" + module)
+                        && mount.point().equals(reached.realPath().toString())
+                        && isOn(reached, mount)) {
+                    return of(mount);
+                }
+            }
+        }
+        throw new IOException(directory + " does not lead to its snapshot");
+    }
+
+    private static boolean isOn(PinnedPath file, Mount mount) throws IOException {
+        return Files.readAllLines(Path.of("/proc/self/fdinfo/" + file.descriptor()))
+                .contains("mnt_id:\t" + mount.id());
     }
 
     /** The root of the mount, also for other processes of root. */

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import safekit.linux.file.PinnedPath;
+import safekit.linux.mount.MountCalls;
 
 /** A view behaves like a copy of its source, without taking the space of one. */
 @Tag("extended")
@@ -127,9 +129,25 @@ class CopyOnWriteViewTest {
         }
     }
 
+    @Test
+    void restrictions_are_added_to_those_of_the_source() throws IOException {
+        shell("mount -t tmpfs -o nodev none source");
+        try (var _ = mount(MountCalls.NO_SETUID | MountCalls.NO_EXECUTION)) {
+            assertThat(shell("findmnt -no VFS-OPTIONS view")).startsWith("rw,nosuid,nodev,noexec");
+        } finally {
+            shell("umount source");
+        }
+    }
+
     private CopyOnWriteView mount() throws IOException {
-        return CopyOnWriteView.mount(
-                place.resolve("source"), place.resolve("scratch"), place.resolve("view"));
+        return mount(0);
+    }
+
+    private CopyOnWriteView mount(long restrictions) throws IOException {
+        try (PinnedPath source = PinnedPath.open(place.resolve("source"))) {
+            return CopyOnWriteView.mount(
+                    source, restrictions, place.resolve("scratch"), place.resolve("view"));
+        }
     }
 
     private void randomOperations(String from, int count, String directory) throws IOException {

@@ -50,7 +50,12 @@ class MountCallsTest {
         try (PinnedPath source = PinnedPath.open(data);
                 PinnedPath target = PinnedPath.open(point)) {
             Files.move(point, moved);
-            MountCalls.bind(source, target, MountCalls.NO_SETUID | MountCalls.NO_DEVICES);
+            Files.createDirectory(point);
+            try (PinnedPath mounted =
+                    MountCalls.bindAndPin(
+                            source, target, MountCalls.NO_SETUID | MountCalls.NO_DEVICES)) {
+                assertThat(mounted.names()).containsExactly(Path.of("file"));
+            }
         }
         try {
             assertThat(moved.resolve("file")).hasContent("text");

@@ -230,7 +230,7 @@ class UntrustedPathsTest {
                 new Row(point, node1, Link.WORK, When.DOWNLOAD, true),
                 new Row(drill, node2, Link.PARENT, When.BEFORE, false),
                 new Row("backup drill", node2, Link.WORK, When.DOWNLOAD, true),
-                new Row(drill, node2, Link.WORK, When.DOWNLOAD, false),
+                new Row(drill, node2, Link.WORK, When.DOWNLOAD, true),
                 new Row("backup" + toTarget, node2, Link.TARGET, When.BEFORE, false),
                 new Row("backup" + toTarget, node2, Link.TARGET, When.DOWNLOAD, true),
                 new Row("replica" + toTarget, node2, Link.TARGET, When.BEFORE, false),
@@ -281,11 +281,11 @@ class UntrustedPathsTest {
     @Order(2)
     void the_account_can_read_the_copy_of_a_drill_but_gains_nothing_from_its_files() {
         String check =
-                "findmnt -no VFS-OPTIONS -M $PWD; %scat $PWD%s/home/app/data/file"
-                        .formatted(AS_ACCOUNT, node2.host().disk());
+                "data=$PWD%s/home/app/data; findmnt -no VFS-OPTIONS -M $PWD; findmnt -no VFS-OPTIONS -T $data; %scat $data/file"
+                        .formatted(node2.host().disk(), AS_ACCOUNT);
 
         assertThat(safekit(node2, "backup drill --work . --check '" + check + "'").orThrow().out())
-                .contains("nosuid,nodev", "node1\n");
+                .contains("nosuid,nodev,noexec", "node1\n");
         assertThat(sh(node2, "ls; cat /proc/self/mountinfo")).doesNotContain("safekit-drill");
     }
 

@@ -3,6 +3,7 @@ package safekit.node.admin.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +12,7 @@ import safekit.api.CommandFailed;
 import safekit.api.catalog.BackupOperations;
 import safekit.linux.file.PinnedPath;
 import safekit.linux.mount.MountCalls;
+import safekit.linux.mount.MountOptions;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.restore.Programs;
 import safekit.node.admin.restore.Restore;
@@ -82,16 +84,37 @@ record RestoreHandlers(Restore restores, BackupStore store) {
     private void check(WorkDirectory scratch, Call call) throws IOException, CommandFailed {
         Duration timeout = Duration.ofSeconds(store.required(call.module()).plan().seconds());
         List<String> check = List.of("sh", "-c", call.get(BackupOperations.CHECK));
+        try (PinnedPath mounted = mountCopy(scratch)) {
+            try {
+                keepNoexec(mounted, call.module());
+                var output =
+                        new Programs(mounted.path(), Map.of(), call)
+                                .run("the check", timeout, check);
+                call.scriptOutput(output.text().getBytes(UTF_8));
+            } finally {
+                MountCalls.detach(scratch.pinned());
+            }
+        }
+    }
+
+    private static PinnedPath mountCopy(WorkDirectory scratch) throws IOException {
         try (PinnedPath copy = scratch.pinned().resolve(Path.of(WorkDirectory.RESTORED))) {
             copy.setMode(0755);
-            MountCalls.bind(copy, scratch.pinned(), MountCalls.NO_SETUID | MountCalls.NO_DEVICES);
+            return MountCalls.bindAndPin(
+                    copy, scratch.pinned(), MountCalls.NO_SETUID | MountCalls.NO_DEVICES);
         }
-        try (PinnedPath mounted = scratch.parent().resolve(Path.of(scratch.name()))) {
-            var output =
-                    new Programs(mounted.path(), Map.of(), call).run("the check", timeout, check);
-            call.scriptOutput(output.text().getBytes(UTF_8));
-        } finally {
-            MountCalls.detach(scratch.pinned());
+    }
+
+    /** The copy may be on another volume than the replicated directories. */
+    private void keepNoexec(PinnedPath copy, String module) throws IOException, CommandFailed {
+        List<Path> directories =
+                restores.mirrors().directories(module).stream().map(Path::of).toList();
+        for (String each : MountOptions.of(directories).noexec()) {
+            try (PinnedPath directory = copy.resolve(Path.of(each))) {
+                MountCalls.bind(directory, directory, MountCalls.NO_EXECUTION);
+            } catch (NoSuchFileException _) {
+                // The backup is older than this directory.
+            }
         }
     }
 

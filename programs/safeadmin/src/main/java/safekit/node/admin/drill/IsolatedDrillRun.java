@@ -18,11 +18,13 @@ import safekit.core.ha.drill.SandboxFindings;
 import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.linux.concurrent.Poll;
+import safekit.linux.mount.MountOptions;
 import safekit.node.admin.drill.sandbox.Sandbox;
 import safekit.node.admin.drill.sandbox.SandboxFiles.Progress;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.order.BackupWords;
 
 /**
@@ -132,12 +134,14 @@ final class IsolatedDrillRun {
             freeze(sandbox);
         }
         awaitFrozen(sandbox);
+        String options = call.text(DrillOperations.MOUNT_OPTIONS);
         try {
             sandbox.begin(
                     setup,
                     progress.findings().probes(),
                     call.text(DrillOperations.PROBE),
                     copy,
+                    options.isEmpty() ? MountOptions.NONE : Json.read(MountOptions.class, options),
                     primary);
             while (progress.isRunning()) {
                 Poll.pause(POLL);

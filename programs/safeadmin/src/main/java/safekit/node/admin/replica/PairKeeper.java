@@ -24,6 +24,7 @@ import safekit.core.replication.replica.Promotion;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.core.replication.volume.WrongVolume;
 import safekit.linux.concurrent.Poll;
+import safekit.linux.mount.MountOptions;
 import safekit.node.admin.control.NodeControl;
 import safekit.node.admin.data.ResyncHandlers;
 import safekit.node.admin.platform.DaemonContext;

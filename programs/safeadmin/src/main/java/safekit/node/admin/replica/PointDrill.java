@@ -25,6 +25,7 @@ import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.ForwardingReporter;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.operation.Json;
 import safekit.node.admin.replica.store.PointStore;
 import safekit.node.admin.replica.store.StoreVolume;
 import safekit.node.local.Reporter;
@@ -138,7 +139,10 @@ record PointDrill(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
             configureWithoutHistory(site, call);
             var request =
                     withOptions(DrillOperations.COPY.forModule(site.name()), call)
-                            .with(DrillOperations.VALUE, pin.tree().toString());
+                            .with(DrillOperations.VALUE, pin.tree().toString())
+                            .with(
+                                    DrillOperations.MOUNT_OPTIONS,
+                                    Json.write(replicas.mountOptions(plan.module())));
             DrillReply reply =
                     nodes.context()
                             .handlers()

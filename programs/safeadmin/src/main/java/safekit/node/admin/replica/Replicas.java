@@ -13,6 +13,7 @@ import safekit.core.diagnostics.notification.SharedTargets;
 import safekit.core.diagnostics.status.ReplicaVerdict;
 import safekit.core.replication.replica.Promotion;
 import safekit.core.replication.replica.ReplicaPlan;
+import safekit.linux.mount.MountOptions;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.admin.platform.store.SharedEntries;
 

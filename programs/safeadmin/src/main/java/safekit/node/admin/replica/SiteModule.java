@@ -24,6 +24,7 @@ import safekit.core.replication.replica.SiteConfig;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.PinnedPath;
 import safekit.linux.mount.MountCalls;
+import safekit.linux.mount.MountOptions;
 import safekit.linux.mount.MountTable;
 import safekit.node.admin.config.archive.ModuleArchive;
 import safekit.node.admin.platform.module.ChangeRecord;
@@ -86,7 +87,16 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
     void install(Path tree, Call call) throws IOException, CommandFailed {
         requireFreeName();
 
-        Path archive = PointStore.archiveIn(tree, plan.module());
+        // A store of an earlier release may be below a directory of another account.
+        try (PinnedPath directory = PinnedPath.open(tree.resolve(PointStore.CONFIGURATION))) {
+            if (directory.hasOtherWriter()) {
+                throw new IOException("another account than root can change " + directory);
+            }
+            installArchive(directory.path().resolve(plan.module() + ".safe"), call);
+        }
+    }
+
+    private void installArchive(Path archive, Call call) throws IOException, CommandFailed {
         var origin = new Marker(home().userVar().resolve("replica.origin"));
         String fingerprint =
                 UUID.nameUUIDFromBytes(Files.readAllBytes(archive)) + " " + Json.write(plan);

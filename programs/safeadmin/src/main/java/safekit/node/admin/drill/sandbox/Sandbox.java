@@ -17,6 +17,7 @@ import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.drill.Drill;
 import safekit.core.ha.drill.PrimarySample;
 import safekit.linux.concurrent.Poll;
+import safekit.linux.mount.MountOptions;
 import safekit.linux.process.ProcessIdentity;
 import safekit.linux.process.Program;
 import safekit.node.admin.drill.sandbox.SandboxFiles.Progress;
@@ -126,6 +127,7 @@ public final class Sandbox {
             List<String> probes,
             String command,
             String copy,
+            MountOptions options,
             PrimarySample primary)
             throws IOException {
         Poll.until(
@@ -137,6 +139,7 @@ public final class Sandbox {
                         probes,
                         command,
                         copy,
+                        options,
                         mounts.missing(),
                         mounts.overlaid(),
                         primary));

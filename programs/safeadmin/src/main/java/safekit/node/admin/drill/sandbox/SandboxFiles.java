@@ -14,6 +14,7 @@ import safekit.core.ha.drill.PrimarySample;
 import safekit.core.ha.drill.SandboxFindings;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.PinnedPath;
+import safekit.linux.mount.MountOptions;
 import safekit.node.admin.platform.operation.Json;
 
 /**
@@ -31,12 +32,14 @@ public record SandboxFiles(Path top) {
      * @param command the user's probe; may be empty
      * @param copy the directory that has the data at its full paths; empty for the module's own
      *     files
+     * @param options those of the pair, which the volume of a copy may lack
      */
     public record Request(
             Drill.Setup setup,
             List<String> probes,
             String command,
             String copy,
+            MountOptions options,
             List<String> missingMounts,
             List<String> overlaidMounts,
             PrimarySample primary) {}

@@ -18,7 +18,9 @@ import safekit.core.ha.drill.IsolatedDrillFailure;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.fuse.CopyOnWriteView;
+import safekit.linux.mount.PinnedMount;
 import safekit.linux.process.ProcessIdentity;
 import safekit.linux.process.Program;
 import safekit.node.admin.drill.sandbox.SandboxFiles.Progress;
@@ -122,13 +124,18 @@ public final class SandboxService {
         request.overlaidMounts().forEach(point -> command.add("overlay=" + point));
         for (ReplicatedDirectory each : config.directories()) {
             Path source = SandboxMounts.realPath(Path.of(each.directory()));
-            var _ =
-                    CopyOnWriteView.mount(
-                            request.copy().isEmpty()
-                                    ? source
-                                    : Path.of(request.copy(), each.directory()),
-                            Files.createTempDirectory(FILES.scratch(), "data"),
-                            Files.createDirectories(FILES.top().resolve("data" + source)));
+            // Whoever can rename a parent can put other files in the place of the snapshot.
+            try (PinnedPath data =
+                    request.copy().isEmpty()
+                            ? PinnedMount.ofSnapshot(source, module.name()).root()
+                            : PinnedPath.open(Path.of(request.copy(), each.directory()))) {
+                var _ =
+                        CopyOnWriteView.mount(
+                                data,
+                                request.options().restrictions(Path.of(each.directory())),
+                                Files.createTempDirectory(FILES.scratch(), "data"),
+                                Files.createDirectories(FILES.top().resolve("data" + source)));
+            }
             command.add((each.hasImage() ? "image=" : "data=") + source);
         }
         for (LocalAddress each : ActiveConfig.ownAddresses()) {

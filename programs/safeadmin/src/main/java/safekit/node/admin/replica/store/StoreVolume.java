@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +11,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileStatus;
 import safekit.linux.file.FileTree;
 import safekit.linux.file.PinnedPath;
 import safekit.linux.file.VolumeSpace;
@@ -27,6 +27,7 @@ import safekit.node.disk.PrivateFile;
  */
 public record StoreVolume(Path root) {
     private static final long GIB = 1L << 30;
+    private static final long MS_NOATIME = 1024;
 
     public static StoreVolume of(ReplicaPlan plan) {
         return new StoreVolume(Path.of(plan.directory(), plan.module()));
@@ -43,18 +44,21 @@ public record StoreVolume(Path root) {
      */
     public void prepare(@Nullable Integer gibibytes) throws IOException, CommandFailed {
         requireBtrfs();
-        // btrfs and mount take paths. A store of an earlier release can still be enlarged.
+        // btrfs takes paths. A store of an earlier release can still be enlarged.
         PinnedPath.Writer writer = PinnedPath.otherWriter(root).orElse(null);
         if (writer != null && !isInUse()) {
             throw new CommandFailed(Code.CONFLICT, "the store cannot be in " + root)
                     .because(writer.toString())
                     .advise("with --store, choose a directory that only root can change");
         }
-        Path parent = Files.createDirectories(FileTree.parent(root));
+        Path parent = FileTree.parent(root);
+        PinnedPath.createDirectories(parent, 0777).close();
         CommandFailed.require(
                 parent.toRealPath().equals(parent),
                 "%s is a symbolic link: give --store %s".formatted(parent, parent.toRealPath()));
-        FileTree.createPrivateDirectory(root);
+        try (PinnedPath point = PinnedPath.createDirectories(root, 0700)) {
+            point.setMode(0700);
+        }
         if (Files.exists(file())) {
             mount();
             if (gibibytes != null) {
@@ -67,8 +71,28 @@ public record StoreVolume(Path root) {
                             : gibibytes * GIB);
             mount();
         }
-        Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
-        new PointStore(root).initialize();
+        try (PinnedPath store = pin(root)) {
+            store.setMode(0700);
+            new PointStore(store.path()).initialize();
+        }
+    }
+
+    /** Pins the store or its file, unless another account can have put its own in that place. */
+    private static PinnedPath pin(Path path) throws IOException {
+        PinnedPath.Writer writer = PinnedPath.otherWriter(path).orElse(null);
+        PinnedPath pinned = PinnedPath.open(path);
+        try {
+            FileStatus status = pinned.status();
+            if (writer != null && (status.uid != 0 || (status.mode & 077) != 0)) {
+                throw new IOException(
+                        "%s is not private to root, and %s. If it is the replica's store, give it the owner root and remove all other permissions"
+                                .formatted(path, writer));
+            }
+            return pinned;
+        } catch (IOException e) {
+            pinned.close();
+            throw e;
+        }
     }
 
     private boolean isInUse() throws IOException {
@@ -116,14 +140,18 @@ public record StoreVolume(Path root) {
     }
 
     private void enlarge(long bytes) throws IOException, CommandFailed {
-        long size = Files.size(file());
-        CommandFailed.require(
-                bytes >= size, "%s has %d GiB, and cannot shrink".formatted(file(), size / GIB));
-        requireFree(bytes - size);
-        Tool.run("fallocate", "-l", bytes, file());
-        FileTree.sync(file());
-        Tool.run("losetup", "--set-capacity", containingMount().source());
-        Tool.run("btrfs", "filesystem", "resize", "max", root);
+        try (PinnedPath image = pin(file());
+                PinnedPath store = pin(root)) {
+            long size = Files.size(image.path());
+            CommandFailed.require(
+                    bytes >= size,
+                    "%s has %d GiB, and cannot shrink".formatted(file(), size / GIB));
+            requireFree(bytes - size);
+            Tool.run("fallocate", "-l", bytes, image.path());
+            FileTree.sync(image.path());
+            Tool.run("losetup", "--set-capacity", containingMount().source());
+            Tool.run("btrfs", "filesystem", "resize", "max", store.path());
+        }
     }
 
     private void requireFree(long bytes) throws IOException, CommandFailed {
@@ -155,14 +183,32 @@ public record StoreVolume(Path root) {
                     "there is no store in %s. Mount its volume, or create a new one with safekit replica add"
                             .formatted(root));
         }
+        pin(root).close();
         return store;
     }
 
     private void mount() throws IOException {
         synchronized (StoreVolume.class) {
             if (MountTable.read().top(root) == null) {
-                Tool.run("mount", "-t", "btrfs", "-o", "loop,nodiscard,noatime", file(), root);
+                try (PinnedPath image = pin(file())) {
+                    mount(image);
+                }
             }
+        }
+    }
+
+    /** A detached store that is still in use keeps its loop device, and must not get a second. */
+    private void mount(PinnedPath image) throws IOException {
+        String device = Tool.run("losetup", "--find", "--show", "--nooverlap", image.path());
+        try {
+            // losetup has opened the file by its name again. This query compares inodes.
+            String devices = Tool.run("losetup", "--list", "-n", "-O", "NAME", "-j", image.path());
+            if (devices.lines().map(String::strip).noneMatch(device::equals)) {
+                throw new IOException(image + " has been replaced while it was opened");
+            }
+            MountCalls.mount(device, root, "btrfs", MS_NOATIME, "nodiscard");
+        } finally {
+            Tool.run("losetup", "--detach", device); // Takes effect when the last user is gone.
         }
     }
 

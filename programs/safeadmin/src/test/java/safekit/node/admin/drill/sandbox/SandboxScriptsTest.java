@@ -143,7 +143,7 @@ class SandboxScriptsTest {
                 passes(
                         """
                         image=/run/volume/image; mkdir -p $image $top/data$image; echo kept >volume/source
-                        mount -t tmpfs -o nosuid,noexec view $top/data$image
+                        mount -t tmpfs -o mode=755,nosuid,noexec view $top/data$image
                         mkfs.ext4 -q $top/data$image/safekit-image.ext4 8M >/dev/null
                         touch volume/app/file; mount --bind -o nosuid,noexec volume/source volume/app/file
                         boot overlay=/run/volume/app/file data=$data image=$image | tail -n 3
@@ -159,6 +159,23 @@ class SandboxScriptsTest {
                 .hasSize(3)
                 .allMatch(each -> each.contains(",nosuid,nodev,noexec"));
         assertThat(options.lines().toList().getLast()).startsWith("ro,");
+    }
+
+    @Test
+    void an_image_that_the_application_can_change_is_not_used() throws IOException {
+        for (String change : new String[] {"chown 47202 $file", "chown 47202 $top/data$data"}) {
+            Program.Result result =
+                    run(
+                            """
+                            file=$top/data$data/safekit-image.ext4; chmod 755 $top/data$data
+                            mkfs.ext4 -q $file 8M >/dev/null; %s; boot image=$data
+                            """
+                                    .formatted(change),
+                            "echo booted");
+
+            assertThat(result.code()).isOne();
+            assertThat(result.output()).contains("can change the image").doesNotContain("booted");
+        }
     }
 
     @Test

@@ -1,20 +1,17 @@
-package safekit.node.admin.replica;
+package safekit.linux.mount;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import safekit.linux.mount.Mount;
-import safekit.linux.mount.MountCalls;
-import safekit.linux.mount.MountTable;
 
 /**
  * The replicated directories that the primary has mounted with each of these options. Containers
  * and NFS clients can create set-user-ID files and devices, so a promoted replica needs them too.
  */
 public record MountOptions(List<String> nosuid, List<String> nodev, List<String> noexec) {
-    static final MountOptions NONE = new MountOptions(List.of(), List.of(), List.of());
+    public static final MountOptions NONE = new MountOptions(List.of(), List.of(), List.of());
 
-    static MountOptions of(List<Path> directories) throws IOException {
+    public static MountOptions of(List<Path> directories) throws IOException {
         MountTable table = MountTable.read();
         return new MountOptions(
                 having("nosuid", directories, table),
@@ -34,7 +31,7 @@ public record MountOptions(List<String> nosuid, List<String> nodev, List<String>
     }
 
     /** The restrictions for {@link MountCalls#bind}. */
-    long restrictions(Path directory) {
+    public long restrictions(Path directory) {
         String name = directory.toString();
         return (nosuid.contains(name) ? MountCalls.NO_SETUID : 0)
                 | (nodev.contains(name) ? MountCalls.NO_DEVICES : 0)
