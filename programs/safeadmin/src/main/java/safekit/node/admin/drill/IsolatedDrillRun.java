@@ -134,7 +134,7 @@ final class IsolatedDrillRun {
             freeze(sandbox);
         }
         awaitFrozen(sandbox);
-        String options = call.text(DrillOperations.MOUNT_OPTIONS);
+        String options = copy.isEmpty() ? "" : call.text(DrillOperations.MOUNT_OPTIONS);
         try {
             sandbox.begin(
                     setup,
