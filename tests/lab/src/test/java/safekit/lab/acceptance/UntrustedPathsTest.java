@@ -341,6 +341,7 @@ class UntrustedPathsTest {
     @MethodSource("promotions")
     @Order(6)
     void a_promotion_follows_no_link_of_the_account(Row row) {
+        var _ = new ReplicaSite(pair, NotesModule.NAME).awaitNewPoint();
         run(row);
     }
 
