@@ -16,6 +16,7 @@ import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.catalog.CleanupOperations;
 import safekit.api.catalog.InitOperations;
+import safekit.api.catalog.ServiceOperations;
 import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.message.CommandText;
 import safekit.core.protocol.local.LocalMessage.Request;
@@ -163,6 +164,11 @@ public final class Main {
             // The launcher runs the valid forms itself.
             throw new UsageError(
                     "uninstall works on this node only, without -H: safekit uninstall [-all]");
+        }
+        if (operation.name().equals(ServiceOperations.SHELL.name())) {
+            // The launcher runs the valid form itself.
+            throw new UsageError(
+                    "shell works on this node only, without -H, and -m comes first: safekit shell -m AM [COMMAND...]");
         }
         var secrets = new Secrets(operation);
         Parameter<?> password = secrets.missing(words);

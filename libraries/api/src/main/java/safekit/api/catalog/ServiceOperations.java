@@ -6,9 +6,11 @@ import safekit.api.Done;
 import safekit.api.Operation;
 import safekit.api.Operation.Group;
 import safekit.api.Operation.Subject;
+import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.Role;
 import safekit.api.config.FileDigests;
+import safekit.api.control.ShellCommand;
 import safekit.api.monitoring.ServiceList;
 
 /** The operations on the single services of a module, and on their unreplicated files. */
@@ -29,6 +31,11 @@ public final class ServiceOperations {
     public static final Parameter<byte[]> CHUNK = Parameter.bytes("chunk");
     public static final Parameter<Boolean> REPLACES = Parameter.flag("replaces");
 
+    public static final Parameter<List<String>> COMMAND =
+            Parameter.list("command")
+                    .asWord("-- COMMAND...")
+                    .described("a command to run instead of a shell; the dashes are optional");
+
     public static final Operation<ServiceList> LIST =
             SUBJECT.query("service list", Role.MONITOR, ServiceList.class)
                     .summary("show the state, checks and restarts of each service on this node")
@@ -45,6 +52,28 @@ public final class ServiceOperations {
                     .example(
                             "safekit service restart apache2 -m wiki",
                             "restart Apache, but not the database")
+                    .add();
+
+    public static final Operation<Done> SHELL =
+            SUBJECT.action("shell", Role.ADMIN)
+                    .summary("open a shell in a module's server, or run a command there")
+                    .description(
+                            "Run it as root on the node that runs the server. The exit code is that of the command, or 125 if SafeKit refuses it.")
+                    .with(Common.MODULE, COMMAND)
+                    .is(Trait.CLIENT_SIDE, Trait.IGNORES_SAFEMODULE)
+                    .example("safekit shell -m mail", "work in the server of the module mail")
+                    .example(
+                            "safekit shell -m mail systemctl status postfix",
+                            "run one command there")
+                    .add();
+
+    public static final Operation<ShellCommand> SHELL_COMMAND =
+            SUBJECT.action("module shell-command", Role.ADMIN, ShellCommand.class)
+                    .summary("print the command line that runs a module's script shell")
+                    .with(Common.MODULE)
+                    .is(Trait.PLUMBING, Trait.THIS_NODE_ONLY)
+                    .example(
+                            "safekit module shell-command -m mail", "what safekit shell does first")
                     .add();
 
     public static final Operation<Done> COPY_FILES =

@@ -114,6 +114,13 @@ public record MountTable(List<Mount> mounts) {
                 .orElse(null);
     }
 
+    /** Whether this is an {@link #image}, or a bind mount of one of its directories. */
+    public boolean showsImage(Mount mount) {
+        return mount.major() == LOOP_MAJOR
+                && mounts.stream()
+                        .anyMatch(each -> each.device().equals(mount.device()) && isImage(each));
+    }
+
     boolean isImage(Mount mount) {
         Mount parent = mount.major() == LOOP_MAJOR ? byId(mount.parent()) : null;
         return parent != null

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import safekit.lab.host.Await;
 import safekit.lab.host.Cut;
+import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
@@ -204,8 +205,46 @@ class ImageTest extends OnTwoNodes {
         sh(node1.prim().becomes("ALONE Ready"), "test -s replicated/old/big");
     }
 
+    /** Gives the module the variable and the scripts of a template such as server.safe. */
+    private void selfContained() {
+        pair.bothStopped();
+        for (Node node : pair.nodes()) {
+            sh(
+                    node,
+                    "sed -i '/SELF_CONTAINED/!s|</user>|<var name=\"SELF_CONTAINED\" value=\"yes\"/>&|' safekit/modules/notes/conf/userconfig.xml");
+            node.script("shell", "#!/bin/sh\nexec \"$@\"\n");
+        }
+        configure("image=\"160M\"");
+        pair.paired();
+    }
+
     @Test
     @Order(8)
+    void a_self_contained_application_has_its_own_mounts_accounts_and_shell() {
+        assertThat(node1.safekit("shell", "-m", "notes").err()).contains("has no shell");
+        selfContained();
+        sh(
+                node1,
+                "mkdir -p replicated/root/run engine; chown 4711:4711 replicated/root; mount --bind replicated/root engine; mount -t tmpfs run replicated/root/run");
+        assertThat(node2.attempt("healthcheck", "-o", "json").out())
+                .contains("NO_PROTECTION")
+                .doesNotContain("REQUIREMENT_MISSING", "OWNERS_DIFFER", "BYPASS", "STALE_MOUNT");
+        node1.order("config");
+        sh(node1, "umount replicated/root/run; umount -R engine");
+
+        Outcome shell =
+                node1.sh(
+                        "echo typed | safekit/safekit shell -m notes sh -c 'cat; echo \"$NOTES_PORT $0\"; exit 7' \"it's -m\"");
+        assertThat(shell.out()).isEqualTo("typed\n" + NotesModule.PORT + " it's -m\n");
+        assertThat(shell.exit()).isEqualTo(7);
+        Outcome refused = node2.safekit("shell", "-m", "notes", "--", "true");
+        assertThat(refused.err()).contains("runs on node1");
+        assertThat(refused.exit()).isEqualTo(125);
+        assertThat(node2.safekit("-H", "node1", "shell", "-m", "notes").exit()).isEqualTo(2);
+    }
+
+    @Test
+    @Order(10)
     void the_manual_converts_it_back() {
         pair.paired();
         pair.bothStopped();

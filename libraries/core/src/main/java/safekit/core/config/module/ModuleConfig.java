@@ -65,6 +65,11 @@ public record ModuleConfig(
         return rfs == null ? List.of() : rfs.directories();
     }
 
+    /** See {@link User#isSelfContained}. */
+    public boolean isSelfContained() {
+        return user != null && user.isSelfContained();
+    }
+
     /** The replicated directories that hold an image. */
     public List<ReplicatedDirectory> images() {
         return directories().stream().filter(ReplicatedDirectory::hasImage).toList();

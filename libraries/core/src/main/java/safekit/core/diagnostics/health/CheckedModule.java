@@ -13,6 +13,7 @@ import safekit.core.diagnostics.status.ConfiguredProtection;
  * What the comparison needs to know about a module's configuration.
  *
  * @param replicates whether it has replicated directories
+ * @param selfContained whether the application brings its own packages and accounts
  * @param heartbeatNetworks lans with the same addresses count as one
  * @param spareNodes the nodes of the cluster that do not run the module, and could be its arbiter
  * @param userconfig the path of its userconfig.xml, for remedies
@@ -21,6 +22,7 @@ public record CheckedModule(
         String name,
         boolean mirror,
         boolean replicates,
+        boolean selfContained,
         long heartbeatNetworks,
         ConfiguredProtection protection,
         List<String> spareNodes,
@@ -44,6 +46,7 @@ public record CheckedModule(
                 name,
                 config.mode() == Mode.MIRROR,
                 !config.directories().isEmpty(),
+                config.isSelfContained(),
                 Lan.distinctFor(nodes, lans).size(),
                 ConfiguredProtection.of(config),
                 cluster.nodes().stream().filter(node -> !nodes.contains(node)).toList(),

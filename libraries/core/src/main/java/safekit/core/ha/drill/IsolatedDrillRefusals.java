@@ -24,6 +24,9 @@ public final class IsolatedDrillRefusals {
             return Optional.of(phrase("isolated.refused.scripts"));
         }
 
+        if (user.isSelfContained()) {
+            return Optional.empty();
+        }
         if (sets(user, "REPLACES", "nfs-server.*")
                 || starts(user, "nfs(-kernel)?-server|ksmbd|target|rtslib-fb-targetctl")) {
             return Optional.of(phrase("isolated.refused.kernel"));

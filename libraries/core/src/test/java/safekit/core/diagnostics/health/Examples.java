@@ -17,6 +17,7 @@ final class Examples {
                     "db",
                     true,
                     true,
+                    false,
                     2,
                     new ConfiguredProtection(ProtectionState.Kind.WITNESS, "", "router"),
                     List.of(),

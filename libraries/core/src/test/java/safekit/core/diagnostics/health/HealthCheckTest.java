@@ -186,6 +186,32 @@ class HealthCheckTest {
     }
 
     @Test
+    void the_accounts_and_packages_of_the_nodes_do_not_matter_to_a_self_contained_module() {
+        var server =
+                new CheckedModule(
+                        "db",
+                        true,
+                        true,
+                        true,
+                        2,
+                        Examples.DB.protection(),
+                        List.of(),
+                        "userconfig.xml");
+        NodeFacts first =
+                primary(
+                        ownedBy(104),
+                        user("postgres", 104),
+                        loaded("postgresql"),
+                        installed("postgresql-15", "15.8"),
+                        new Fact.ConfigFile("postgresql", "/etc/a", "1"));
+        NodeFacts second = secondary(loaded("postgresql"), installed("postgresql-15", "15.7"));
+        assertThat(Examples.compare(first, second).results())
+                .filteredOn(each -> each.level() != CheckResult.Level.OK)
+                .hasSize(3);
+        assertThat(findings(HealthCheck.compare(server, List.of(first, second)))).isEmpty();
+    }
+
+    @Test
     void a_full_volume_is_an_error_and_a_nearly_full_one_a_warning() {
         NodeFacts primary = primary(volume("ext4", 5 * GIB, 500));
         String subject = "The volume of " + DATA + " on node2 ";
@@ -222,6 +248,7 @@ class HealthCheckTest {
                         "db",
                         true,
                         true,
+                        false,
                         1,
                         new ConfiguredProtection(ProtectionState.Kind.NONE, "", ""),
                         List.of("node3"),

@@ -156,7 +156,7 @@ public final class ComparisonMonitor {
     private void compare(ModuleHome module, Watch watch) throws IOException, CommandFailed {
         ModuleConfig config = context.modules().readable(module.name());
         String peer =
-                config == null || config.directories().isEmpty()
+                config == null || config.directories().isEmpty() || config.isSelfContained()
                         ? null
                         : standby.peerOf(module).orElse(null);
         if (config == null || peer == null || context.members().unreachable().containsKey(peer)) {

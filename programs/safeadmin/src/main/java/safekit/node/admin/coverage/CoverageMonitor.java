@@ -125,7 +125,7 @@ final class CoverageMonitor implements ProblemBoard.Source {
         List<String> common = StandbyFiles.covered(context);
         for (String module : context.modules().configured()) {
             ModuleConfig config = context.modules().readable(module);
-            if (config != null && !config.directories().isEmpty()) {
+            if (config != null && !config.directories().isEmpty() && !config.isSelfContained()) {
                 configs.put(module, config);
             }
         }
@@ -193,6 +193,7 @@ final class CoverageMonitor implements ProblemBoard.Source {
     private static List<Mount> disks(MountTable mounts) {
         return mounts.mounts().stream()
                 .filter(mount -> isDisk(mount) && mount.options().contains("rw"))
+                .filter(mount -> !mounts.showsImage(mount))
                 .filter(mount -> mount.equals(mounts.top(Path.of(mount.point()))))
                 .toList();
     }

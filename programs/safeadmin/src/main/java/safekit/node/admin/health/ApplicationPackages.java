@@ -76,7 +76,8 @@ public final class ApplicationPackages {
     private Predicate<String> matcher(ModuleConfig config) throws IOException {
         List<String> services = services(config);
         var installed = new ArrayList<>(new ServiceFacts(config, services, packages).packages());
-        Errd errd = config.errd();
+        // The programs of a self-contained application do not come from the node's packages.
+        Errd errd = config.isSelfContained() ? null : config.errd();
         for (MonitoredProcess each : (errd == null ? Errd.NOTHING : errd).processes()) {
             if (!each.service() && each.atMost() != 0) {
                 installed.addAll(
@@ -87,7 +88,10 @@ public final class ApplicationPackages {
         List<String> names =
                 installed.stream().map(fact -> ((Fact.InstalledPackage) fact).name()).toList();
         // A package that is not installed yet can be recognized only by its name.
-        List<String> families = services.stream().map(Packages::family).toList();
+        List<String> families =
+                config.isSelfContained()
+                        ? List.of()
+                        : services.stream().map(Packages::family).toList();
         return name -> names.contains(name) || families.contains(Packages.family(name));
     }
 

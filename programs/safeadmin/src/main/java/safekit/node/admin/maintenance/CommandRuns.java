@@ -233,10 +233,11 @@ public record CommandRuns(
      * A package restarts its own service, but not a program that the module's scripts have started.
      * Within a window, the administrator decides when to restart.
      */
-    private boolean runsReplacedProgram(ModuleHome module) throws IOException {
+    private boolean runsReplacedProgram(ModuleHome module) throws IOException, CommandFailed {
         ControlGroup group = ModuleGroup.of(module.name());
         return group != null
                 && serves(module.name())
+                && !modules.requiredConfig(module.name()).isSelfContained()
                 && !new MaintenanceFiles(module).window().on()
                 && ControlGroup.members().getOrDefault(group, List.of()).stream()
                         .flatMap(pid -> ProcessHandle.of(pid).stream())

@@ -43,6 +43,7 @@ public final class MonitoringFeature implements Feature {
                 .register(handlers);
         new LogHandlers(context, records).register(handlers);
         new ServiceHandlers(context).register(handlers);
+        new ShellHandlers(context, status).register(handlers);
         new WhatIfHandlers(context, records).register(handlers);
         new UpgradeHandlers(context, boots, local).register(handlers);
         new ProcessHandlers(context.home()).register(handlers);

@@ -228,8 +228,11 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
         }
     }
 
-    /** Those of the replicated directories, as {@code uid:name}. */
+    /** Those of the replicated directories, as {@code uid:name}, if the node's accounts matter. */
     static List<String> owners(ModuleConfig config) throws IOException {
+        if (config.isSelfContained()) {
+            return List.of();
+        }
         var owners = new ArrayList<String>();
         for (Path directory : FreedDirectories.of(config)) {
             int uid = (Integer) Files.getAttribute(directory, "unix:uid");

@@ -27,6 +27,9 @@ public record User(
     /** The variable that names the distribution's unit for a template's server. */
     public static final String REPLACES = "REPLACES";
 
+    /** The variable that is {@code yes} if the application's whole environment is replicated. */
+    public static final String SELF_CONTAINED = "SELF_CONTAINED";
+
     /** The ident of a service's checker. Those of its ports add an underscore and the number. */
     public static String ident(String service) {
         return service.replaceFirst("\\.service$", "")
@@ -52,6 +55,11 @@ public record User(
     /** The services that the scripts start, in that order. */
     public List<String> services() {
         return words(SERVICES);
+    }
+
+    /** Whether the application depends on none of the node's packages, accounts and files. */
+    public boolean isSelfContained() {
+        return words(SELF_CONTAINED).equals(List.of("yes"));
     }
 
     /** Whether clients are served without this monitored service. */

@@ -84,7 +84,8 @@ public final class SameApplication {
                 }
             }
         }
-        List<String> open = openFiles(config);
+        // A self-contained application has no other data that it could open instead.
+        List<String> open = config.isSelfContained() ? List.of() : openFiles(config);
         return new PrimarySample(
                 OwnNode.shortName(),
                 config.directories().stream()

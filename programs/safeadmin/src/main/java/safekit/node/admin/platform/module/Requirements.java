@@ -151,7 +151,9 @@ public final class Requirements {
                         "write dir=\"%s\"".formatted(real));
                 continue;
             }
-            List<Mount> below = mounts.below(real);
+            // A running server or engine mounts its own file systems inside its image.
+            boolean inUse = config.isSelfContained() && mounts.image(real) != null;
+            List<Mount> below = inUse ? List.of() : mounts.below(real);
             if (!below.isEmpty()) {
                 findings.error(
                         replicated.source().of("dir"),
