@@ -61,7 +61,7 @@ export function verdictOf({ level, matters }: Schema<'ClusterStatus'>, isStale: 
   const count = new Set(open.map((each) => each.causedBy ?? each.id)).size;
   if (count > 0) return { key: 'attention', tone: 'warning', count };
   const unprotected = matters.find(({ code }) =>
-    ['FIRST_PRIMARY_NEEDED', 'NEVER_STARTED', 'RESYNCING'].includes(code ?? ''),
+    /^(FIRST_PRIMARY_NEEDED|NEVER_STARTED|IMPORT_(PENDING|RUNNING)|RESYNCING)$/.test(code ?? ''),
   );
   if (unprotected) {
     const tone = unprotected.code === 'RESYNCING' ? 'info' : 'warning';

@@ -67,7 +67,7 @@ public final class InitOperations {
             Parameter.text("ports")
                     .asOption("--ports", "port,port")
                     .described(
-                            "for mirror.safe: the TCP ports to check, each as PORT or ADDRESS:PORT, or none");
+                            "the TCP ports to check, or none; for mirror.safe, each as PORT or ADDRESS:PORT");
     public static final Parameter<String> URL =
             Parameter.text("url")
                     .asOption("--url", "url")
@@ -140,6 +140,9 @@ public final class InitOperations {
     /** The directory may be missing, because init will create it on that node. */
     public static final Parameter<Boolean> MAY_BE_MISSING = Parameter.flag("makes");
 
+    /** The virtual IP address may be in use, because the source of an import gives it up. */
+    public static final Parameter<Boolean> ADOPTED = Parameter.flag("adopted");
+
     private static final Parameter<?>[] ANSWERS = {
         MODULE,
         FILE,
@@ -195,6 +198,7 @@ public final class InitOperations {
                     .summary("list what init needs to know for a template")
                     .description("Questions and defaults can depend on the answers that are given.")
                     .with(
+                            MODULE,
                             FILE,
                             TEMPLATE,
                             PEER,
@@ -222,7 +226,7 @@ public final class InitOperations {
     public static final Operation<Done> CHECK_HERE =
             SUBJECT.unauditedPeerAction("init check")
                     .summary("fail if an answer does not fit on this node")
-                    .with(MODULE, IP, DIRECTORY, MAY_BE_MISSING, SERVICES, IMAGE)
+                    .with(MODULE, IP, ADOPTED, DIRECTORY, MAY_BE_MISSING, SERVICES, IMAGE)
                     .add();
 
     public static final Operation<NodeData> COUNT_DATA =

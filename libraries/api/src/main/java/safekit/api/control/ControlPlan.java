@@ -29,9 +29,32 @@ public record ControlPlan(List<String> nodes, List<String> unreachable, boolean 
      *
      * @param conditions by node, in the order of the cluster
      * @param unreachable all nodes of the cluster that have not answered
+     * @param importing the node that has copied a source and not yet taken over from it
      */
     public record Situation(
-            String module, Mode mode, Map<String, Condition> conditions, List<String> unreachable) {
+            String module,
+            Mode mode,
+            Map<String, Condition> conditions,
+            List<String> unreachable,
+            @Nullable String importing) {
+        public Situation(
+                String module,
+                Mode mode,
+                Map<String, Condition> conditions,
+                List<String> unreachable) {
+            this(module, mode, conditions, unreachable, null);
+        }
+
+        /** The node whose import the next start hands over. Null if another one has newer data. */
+        public @Nullable String handingOver() {
+            return importing != null
+                            && where(ControlPlan::serves).isEmpty()
+                            && where(each -> each.copy() == Copy.GOOD).stream()
+                                    .allMatch(importing::equals)
+                    ? importing
+                    : null;
+        }
+
         public boolean isMirror() {
             return mode == Mode.MIRROR;
         }
@@ -138,10 +161,14 @@ public record ControlPlan(List<String> nodes, List<String> unreachable, boolean 
     /** The first start of a mirror, or what is left of it. It never overrules newer data. */
     public static ControlPlan startFrom(String source, Situation known) throws CommandFailed {
         known.require(source);
+        requireNoImportElsewhere(source, known);
+        if (known.handingOver() != null) {
+            requireHandover(source, known);
+        }
         if (known.isNew() && !known.missing().isEmpty()) {
             throw unknownPrimary(known, 0);
         }
-        if (!known.isNew() && !source.equals(known.newest())) {
+        if (!known.isNew() && !source.equals(known.newest()) && known.handingOver() == null) {
             throw new CommandFailed(
                             Problem.Code.CONFLICT,
                             "--source is only for the first start, and %s has run before"
@@ -153,6 +180,41 @@ public record ControlPlan(List<String> nodes, List<String> unreachable, boolean 
         var nodes = new ArrayList<>(known.conditions().keySet());
         nodes.sort(Comparator.comparing(node -> !node.equals(source)));
         return new ControlPlan(nodes, known.missing(), true);
+    }
+
+    /** Fails if another node has a pending import, whose copy this primary would replace. */
+    public static void requireNoImportElsewhere(String primary, Situation known)
+            throws CommandFailed {
+        String importing = known.handingOver();
+        if (importing != null && !importing.equals(primary)) {
+            throw new CommandFailed(
+                            Problem.Code.CONFLICT,
+                            "%s cannot be the first primary of %s"
+                                    .formatted(primary, known.module()))
+                    .because(importing + " has the imported data")
+                    .advise("start it with %s", "safekit module start -m " + known.module());
+        }
+    }
+
+    /**
+     * Fails unless the node can become primary after the handover of its import, which stops the
+     * source and overwrites the data.
+     */
+    public static void requireHandover(String node, Situation known) throws CommandFailed {
+        String start = "safekit module start -m " + known.module();
+        String refusal = "the source of %s cannot be handed over".formatted(known.module());
+        if (!known.missing().isEmpty()) {
+            throw new CommandFailed(Problem.Code.UNREACHABLE, refusal)
+                    .because(String.join(", ", known.missing()) + " is unreachable")
+                    .advise("start that node, then run %s", start);
+        }
+        for (String other : known.where(each -> serves(each) || each.copy() == Copy.GOOD)) {
+            if (!other.equals(node)) {
+                throw new CommandFailed(Problem.Code.CONFLICT, refusal)
+                        .because(other + " has been primary since the import began")
+                        .advise("%s starts the module with the data of that node", start);
+            }
+        }
     }
 
     private static CommandFailed unknownPrimary(Situation known, int newest) {

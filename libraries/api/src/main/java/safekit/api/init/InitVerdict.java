@@ -10,10 +10,14 @@ import safekit.api.Result;
  *
  * @param errors the reason for each answer that does not fit, by the key of its question
  * @param unanswered the keys of the questions that have no answer yet
+ * @param plan the lines in which a template that imports a source says what it will do, once all
+ *     answers fit. Its objections are the error {@code import}
  */
-public record InitVerdict(Map<String, String> errors, List<String> unanswered) implements Result {
+public record InitVerdict(Map<String, String> errors, List<String> unanswered, List<String> plan)
+        implements Result {
     @Override
     public void print(Printer out) {
+        plan.forEach(out::line);
         errors.forEach((key, why) -> out.line(key + ": " + why));
         unanswered.forEach(key -> out.line(key + ": not answered yet"));
         if (exitCode() == 0) {

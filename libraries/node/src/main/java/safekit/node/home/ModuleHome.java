@@ -65,6 +65,11 @@ public record ModuleHome(Home home, String name) {
         return userVar().resolve("rfs.open");
     }
 
+    /** The template's script {@code import} keeps this file until the source is retired. */
+    public Path pendingImport() {
+        return userVar().resolve("import/pending");
+    }
+
     /**
      * This file exists while a restore replaces the replicated data, and has the backup's id and,
      * once they are safe, the place of the previous files.

@@ -12,6 +12,7 @@ import safekit.node.admin.coverage.CoverageFeature;
 import safekit.node.admin.data.DataFeature;
 import safekit.node.admin.drill.DrillFeature;
 import safekit.node.admin.health.HealthFeature;
+import safekit.node.admin.imports.ImportFeature;
 import safekit.node.admin.init.InitFeature;
 import safekit.node.admin.maintenance.MaintenanceFeature;
 import safekit.node.admin.metrics.MetricsFeature;
@@ -55,7 +56,8 @@ final class Features {
         MembershipPublisher processes = context.settings().publisher();
 
         daemon.add(new WatchdogFeature(context.modules(), context.supervisor()::wanted, board));
-        daemon.add(new ControlFeature(context, board, boots, local, records));
+        var imports = daemon.add(new ImportFeature(context, board, boots));
+        daemon.add(new ControlFeature(context, board, boots, local, records, imports::handOver));
         daemon.add(new DataFeature(context, board, records));
         var config = daemon.add(new ConfigFeature(context, board, daemon.pairs, daemon::publish));
         var cluster = daemon.add(new ClusterFeature(context, board, daemon.listener));
@@ -88,7 +90,7 @@ final class Features {
         daemon.add(new BackupFeature(restore, board, store));
         var replica = daemon.add(new ReplicaFeature(context, board, store, restore, status));
         metrics.add(replica.metrics());
-        daemon.add(new InitFeature(context, cluster, arbiter.changes(), config.changes()));
+        daemon.add(new InitFeature(context, cluster, arbiter.changes(), config.changes(), imports));
         daemon.add(new SupportFeature(home));
         return web;
     }

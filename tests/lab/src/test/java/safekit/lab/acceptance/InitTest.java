@@ -2,11 +2,13 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import safekit.lab.host.Await;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
 import safekit.lab.product.Servers;
@@ -164,6 +166,124 @@ class InitTest {
             assertThat(again.err()).contains("the module app exists and stays as it is");
             assertThat(init(node2, "--ip", free, "--services", "").exit()).isEqualTo(1);
             assertThat(node1.sh("cat " + file).out()).isEqualTo(made);
+        }
+    }
+
+    /** A cluster whose first node has the template importing.safe, and a source for it. */
+    private static Node withImportingTemplate(Servers servers) {
+        Node node1 = servers.nodes().getFirst();
+        String invitation = servers.nodes().getLast().safekit("cluster", "invite").orThrow().out();
+        paste(node1, commands(invitation)).orThrow();
+        node1.host()
+                .copyIn(
+                        Path.of("src/test/resources/templates/importing").toAbsolutePath(),
+                        node1.host().disk().resolve("importing"));
+        node1.sh(
+                        "mkdir source && echo old >source/file && cd importing && zip -qr ../importing.safe .")
+                .orThrow();
+        return node1;
+    }
+
+    private static String importing(Servers servers, String command) {
+        return "safekit %s $PWD/importing.safe -m app --ip %s --image 64M "
+                .formatted(command, servers.virtualAddress());
+    }
+
+    /** What the script import has been asked to do since the last look. */
+    private static List<String> actions(Node node) {
+        return node.sh("cat actions; : >actions").out().lines().toList();
+    }
+
+    /** Runs init until its copy hangs, and the line that the script has written has arrived. */
+    private static void hangingCopy(Servers servers, Node node) {
+        node.sh("echo hanging >hang-copy").orThrow();
+        String line = node.safe() + "/" + importing(servers, "init") + "--yes";
+        node.host().launch(node.host().disk().resolve("init.out"), "sh", "-c", line);
+        Await.until(
+                "init shows the output of the running copy",
+                PATIENCE,
+                () -> node.sh("grep -qx hanging init.out").succeeded());
+    }
+
+    @Test
+    void an_import_that_is_refused_fails_or_is_cancelled_can_be_repeated() {
+        try (Servers servers = Servers.installed(2, "app", (_, _) -> {}, "default")) {
+            Node node1 = withImportingTemplate(servers);
+            Node node2 = servers.nodes().getLast();
+            String init = importing(servers, "init");
+            String verify = importing(servers, "init verify") + "--ports '80, 443' -o json";
+
+            assertThat(paste(node1, verify).orThrow().out()).contains("plan of app: 64M [80,443]");
+            assertThat(actions(node1)).containsExactly("plan");
+            refused(servers, paste(node1, init + "--yes --ports http"), "'http'");
+            refused(servers, paste(node1, init + "--yes --source node2"), "--source");
+            node1.sh("touch fail-plan").orThrow();
+            assertThat(paste(node1, verify).exit()).isEqualTo(1);
+            refused(servers, paste(node1, init + "--yes --ports none"), "plan of app: 64M []");
+            assertThat(actions(node1)).containsExactly("plan", "plan");
+
+            node1.sh("mv fail-plan fail-copy").orThrow();
+            refused(servers, paste(node1, init + "--yes"), "import copy");
+            assertThat(actions(node1)).containsExactly("plan", "copy", "discard");
+
+            node1.sh("rm fail-copy").orThrow();
+            hangingCopy(servers, node1);
+            assertThat(node2.attempt("prim").exit()).isEqualTo(1);
+            assertThat(node1.attempt("prim").exit()).isEqualTo(1);
+            String job = "$(safekit job list | awk '/ init / && /running/ { print $1 }')";
+            paste(node1, "job=" + job + "; safekit job cancel $job; ! safekit job wait $job")
+                    .orThrow();
+            assertThat(actions(node1)).containsExactly("plan", "copy", "discard");
+            assertThat(node1.sh("ls images/app").orThrow().out()).isEmpty();
+
+            node1.sh("rm hang-copy").orThrow();
+            String asked = dialog(node1, init + "--start", "", "yes").orThrow().out();
+            assertThat(asked).containsSubsequence("plan of app", "[yes]", "copy of", "handover of");
+            assertThat(actions(node1)).containsExactly("plan", "copy", "handover");
+            node2.becomes("SECOND Ready");
+            assertThat(node1.sh("cat images/app/file").out()).isEqualTo("old\n");
+        }
+    }
+
+    @Test
+    void an_interrupted_import_is_handed_over_by_the_next_start() {
+        try (Servers servers = Servers.installed(2, "app", (_, _) -> {}, "default")) {
+            Node node1 = withImportingTemplate(servers);
+            Node node2 = servers.nodes().getLast();
+            String init = importing(servers, "init") + "--yes";
+            String start = "safekit module start -m app";
+            String address = servers.virtualAddress() + "/32 dev eth0";
+            node2.sh("ip address add " + address).orThrow();
+            refused(servers, paste(node1, init), "is not free");
+            node1.sh("echo %s >adopted".formatted(servers.virtualAddress())).orThrow();
+            hangingCopy(servers, node1);
+            assertThat(node1.sh("cat init.out").out()).doesNotContain("Warning");
+            node1.killDaemon();
+            node1.boot();
+            node1.start().becomes("WAIT NotReady");
+
+            assertThat(paste(node1, init).err()).contains(start);
+            assertThat(node2.safekit("status", "-o", "json").out())
+                    .contains("IMPORT_PENDING", start)
+                    .doesNotContain("--source");
+            assertThat(paste(node2, start + " --source node2").exit()).isEqualTo(1);
+            assertThat(node2.attempt("prim").exit()).isEqualTo(1);
+            node1.sh("touch fail-check").orThrow();
+            assertThat(node1.attempt("prim").exit()).isEqualTo(1);
+            assertThat(actions(node1)).containsExactly("plan", "copy");
+
+            node1.sh("mv fail-check fail-handover").orThrow();
+            assertThat(node1.attempt("prim").exit()).isEqualTo(1);
+            assertThat(actions(node1)).containsExactly("handover");
+            assertThat(node1.state()).isEqualTo("STOP NotReady");
+            assertThat(node1.host().processes("hang-copy")).isEmpty();
+
+            node1.sh("rm fail-handover; echo new >source/file").orThrow();
+            node2.sh("ip address delete " + address).orThrow();
+            assertThat(paste(node2, start).orThrow().out()).contains("handover of app");
+            node2.becomes("SECOND Ready").swap().becomes("PRIM Ready");
+            assertThat(node2.sh("cat images/app/file").out()).isEqualTo("new\n");
+            assertThat(node2.safekit("status", "-o", "json").out()).doesNotContain("IMPORT_");
         }
     }
 }

@@ -49,7 +49,9 @@ public final class ServiceAdvice {
                     "nfs",
                     "nfs-(kernel-)?server",
                     "container",
-                    "docker|podman",
+                    "podman",
+                    "docker",
+                    "docker",
                     "kvm",
                     "libvirtd|virtqemud");
 

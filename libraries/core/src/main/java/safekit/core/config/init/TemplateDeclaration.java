@@ -50,4 +50,8 @@ public record TemplateDeclaration(
     public boolean isImplicit() {
         return title.isEmpty();
     }
+
+    public boolean declares(String name) {
+        return parameters.stream().anyMatch(each -> each.name().equals(name));
+    }
 }

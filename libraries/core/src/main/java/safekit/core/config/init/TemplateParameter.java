@@ -30,6 +30,8 @@ public record TemplateParameter(
     public static final String DIRECTORY = "DIRECTORY";
     public static final String SERVICES = "SERVICES";
     public static final String PASSWORD = "PASSWORD";
+    public static final String PORTS = "PORTS";
+    public static final String SIZE = "SIZE";
 
     /** What begins the key of each answer that is given with {@code --set}. */
     public static final String PREFIX = "set.";

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Findings;
+import safekit.core.config.IpAddress;
 import safekit.core.config.Spelling;
 import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.ModuleConfig;
@@ -60,6 +61,28 @@ public final class TemplateValues {
                 parameters.putIfAbsent(parameter.name(), parameter);
             }
         }
+    }
+
+    /** Lets {@code --ports} and {@code --image} answer the parameters PORTS and SIZE. */
+    public static Map<String, String> withOptions(
+            Map<String, String> answers, TemplateDeclaration declaration) {
+        var all = new LinkedHashMap<>(answers);
+        String ports = all.get("ports");
+        if (ports != null && declaration.declares(TemplateParameter.PORTS)) {
+            all.putIfAbsent(
+                    TemplateParameter.keyOf(TemplateParameter.PORTS),
+                    String.join(",", TypedAnswers.ports(ports)));
+        }
+        if (all.containsKey("image") && declaration.declares(TemplateParameter.SIZE)) {
+            all.putIfAbsent(TemplateParameter.keyOf(TemplateParameter.SIZE), all.remove("image"));
+        }
+        return all;
+    }
+
+    /** Whether the source of an import has this address now, and gives it up in the handover. */
+    public boolean adopts(IpAddress address) {
+        return TypedAnswers.services(discovered.getOrDefault("ADOPTED_ADDRESSES", "")).stream()
+                .anyMatch(each -> address.equals(IpAddress.parse(each)));
     }
 
     /** Adds an answer for each {@code NAME=VALUE}, unless the dialog has given a newer one. */

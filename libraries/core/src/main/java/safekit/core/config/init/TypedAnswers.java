@@ -91,4 +91,9 @@ public final class TypedAnswers {
     static String unquoted(String text) {
         return text.strip().replaceFirst("^([\"'])(.*)\\1$", "$2");
     }
+
+    /** The words of a list of ports; empty for "none". */
+    public static List<String> ports(String typed) {
+        return typed.strip().equalsIgnoreCase("none") || isNo(typed) ? List.of() : services(typed);
+    }
 }

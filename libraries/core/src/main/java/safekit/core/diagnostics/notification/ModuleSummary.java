@@ -14,6 +14,7 @@ import safekit.core.diagnostics.problem.Severity;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
+import safekit.core.diagnostics.status.PendingImport;
 import safekit.core.diagnostics.status.StatusEvaluator;
 import safekit.core.diagnostics.status.Verdict;
 
@@ -62,7 +63,10 @@ public record ModuleSummary(String module, String text, boolean outage, List<Str
             if (critical.isEmpty() && find(each -> each.code().is(Trait.TRANSIENT)).isPresent()) {
                 return " is starting or stopping";
             }
-            if (find(each -> each.code() == ProblemCode.FIRST_PRIMARY_NEEDED).isPresent()) {
+            if (find(each ->
+                            each.code() == ProblemCode.FIRST_PRIMARY_NEEDED
+                                    || PendingImport.isReport(each))
+                    .isPresent()) {
                 return " has not had its first start";
             }
             String state =

@@ -194,6 +194,7 @@ public final class StatusEvaluator {
                             mode == Mode.MIRROR ? new MirrorEvaluator(view).evaluate() : farm(view);
                     verdict = withMissingVolumes(verdict);
                     verdict = InterruptedRestore.correct(verdict, members);
+                    verdict = PendingImport.correct(verdict, members);
                     lines.add(corrected(verdict.line()));
                     verdict.problems().forEach(each -> problems.add(each.in(module)));
                     problems = RepairAdvice.adjust(view, problems);

@@ -34,7 +34,10 @@ public record AllNodesHandlers(DaemonContext context) {
         var nodes = new NodeControl(context, call);
         ControlPlan.Situation known = reported(nodes);
         checkDiscard(call, known);
-        String source = call.find(ControlOperations.SOURCE);
+        String source =
+                call.has(ControlOperations.SOURCE)
+                        ? call.get(ControlOperations.SOURCE)
+                        : known.handingOver();
         if (source != null && known.isReplicated()) {
             startFrom(source, known, nodes, call);
             return;
@@ -53,6 +56,7 @@ public record AllNodesHandlers(DaemonContext context) {
 
     public static void checkDiscard(Call call, ControlPlan.Situation known) throws CommandFailed {
         if (call.has(ControlOperations.DISCARD_OTHER)
+                && known.handingOver() == null
                 && !(call.has(ControlOperations.SOURCE) && known.isReplicated())) {
             throw CommandFailed.invalid(
                     "--discard is only for the first start of a mirror, with --source");
@@ -93,7 +97,7 @@ public record AllNodesHandlers(DaemonContext context) {
         run.onEach(
                 node -> {
                     Condition before = known.of(node);
-                    if (node.equals(source) && known.isNew()) {
+                    if (node.equals(source) && (known.isNew() || known.handingOver() != null)) {
                         nodes.run(
                                 node, ControlOperations.PRIM.arguments(), "is starting as primary");
                     } else if (before.copy() == Condition.Copy.NEW

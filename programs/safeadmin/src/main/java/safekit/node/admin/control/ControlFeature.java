@@ -2,26 +2,32 @@ package safekit.node.admin.control;
 
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
+import safekit.node.admin.platform.operation.Handler;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.proxy.Records;
 import safekit.node.admin.platform.supervision.BootStarts;
 import safekit.node.admin.platform.table.LocalModules;
 import safekit.node.problem.ProblemBoard;
 
-/** Starts, stops and switches over modules. */
+/**
+ * Starts, stops and switches over modules.
+ *
+ * @param beforePrim runs in an accepted {@code prim}, before the module process gets it
+ */
 public record ControlFeature(
         DaemonContext context,
         ProblemBoard board,
         BootStarts boots,
         LocalModules local,
-        Records records)
+        Records records,
+        Handler.Action beforePrim)
         implements Feature {
     @Override
     public void register(Handlers handlers) {
         handlers.addPrecondition(new ExpectedState(context));
         handlers.addPrecondition(new PrimAcceptance(context, local));
         new AllNodesHandlers(context).register(handlers);
-        new StartHandlers(context, boots, records).register(handlers);
+        new StartHandlers(context, boots, records, beforePrim).register(handlers);
         new StopHandlers(context, boots, records).register(handlers);
         new WaitHandlers(context, boots, records).register(handlers);
         new CleanHandlers(context, boots, records).register(handlers);

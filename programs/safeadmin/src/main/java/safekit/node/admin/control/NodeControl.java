@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
+import safekit.api.Done;
 import safekit.api.Problem;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
@@ -18,11 +20,14 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
 import safekit.core.diagnostics.status.MemberText;
+import safekit.core.diagnostics.status.PendingImport;
+import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeClient;
+import safekit.node.admin.platform.link.NodeSession;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.ForwardingReporter;
 import safekit.node.local.Reporter;
@@ -45,9 +50,14 @@ public record NodeControl(DaemonContext context, Call call) {
         var conditions = new LinkedHashMap<String, Condition>();
         var unreachable = new ArrayList<String>();
         Mode mode = null;
+        String importing = null;
         for (String node : context.cluster().required().config().nodes()) {
             try {
-                for (Member.ConfiguredModule each : member(node).modules()) {
+                Member member = member(node);
+                if (PendingImport.isOn(member, module)) {
+                    importing = node;
+                }
+                for (Member.ConfiguredModule each : member.modules()) {
                     Condition condition = each.condition();
                     if (each.module().equals(module) && condition != null) {
                         mode = each.mode();
@@ -66,7 +76,7 @@ public record NodeControl(DaemonContext context, Call call) {
                                     .formatted(module))
                     .advise("%s lists the modules", "safekit cluster state");
         }
-        return new ControlPlan.Situation(module, mode, conditions, unreachable);
+        return new ControlPlan.Situation(module, mode, conditions, unreachable, importing);
     }
 
     public Member member(String node) throws IOException, CommandFailed {
@@ -132,15 +142,26 @@ public record NodeControl(DaemonContext context, Call call) {
         }
         Request request = call.request(step.with(Common.USER, call.author() + "@" + own));
         var end = new CompletableFuture<Boolean>();
-        NodeClient client = context.client();
+        boolean reportsProgress = step.operation().equals(ControlOperations.PRIM);
+        Consumer<Output> shown = reportsProgress ? NodeSession.relay(call) : _ -> {};
         try {
-            await(Threads.call("command for " + node, () -> client.askText(node, request, end)));
+            await(Threads.call("command for " + node, () -> send(node, request, end, shown)));
         } finally {
             end.complete(true);
         }
     }
 
-    private void await(Future<String> answer) throws IOException, CommandFailed {
+    private Done send(
+            String node, Request request, CompletableFuture<?> end, Consumer<Output> shown)
+            throws IOException, CommandFailed {
+        var sessions = context.client().sessions(context.cluster().required(), NodeClient.ROOT);
+        try (NodeSession session = sessions.open(node)) {
+            session.abortOn(end).call(request, shown);
+        }
+        return new Done();
+    }
+
+    private void await(Future<Done> answer) throws IOException, CommandFailed {
         var resync = new ResyncProgress(context, call);
         while (!call.isCancelled()) {
             if (!Poll.until(CANCEL_CHECK, POLL, answer::isDone)) {

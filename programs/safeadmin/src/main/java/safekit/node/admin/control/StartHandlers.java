@@ -14,6 +14,7 @@ import safekit.core.ha.mirror.ModuleCommand;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.DateArgument;
+import safekit.node.admin.platform.operation.Handler;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.proxy.Records;
 import safekit.node.admin.platform.supervision.BootStarts;
@@ -23,7 +24,8 @@ import safekit.node.home.ModuleHome;
 import safekit.node.store.GenerationFile;
 
 /** Starts and restarts modules, and switches them over. */
-record StartHandlers(DaemonContext context, BootStarts boots, Records records) {
+record StartHandlers(
+        DaemonContext context, BootStarts boots, Records records, Handler.Action beforePrim) {
     void register(Handlers handlers) {
         handlers.addAction(ControlOperations.START, call -> start(Command.start, call));
         handlers.addAction(ControlOperations.PRIM, this::prim);
@@ -84,6 +86,9 @@ record StartHandlers(DaemonContext context, BootStarts boots, Records records) {
             }
         }
         context.stops().awaitEnd(name, command.name(), call);
+        if (command == Command.prim) {
+            beforePrim.run(call);
+        }
         new Transition(context, records, call).expect(DisplayState::isReady);
         if (!context.runs(name)) {
             launch(module, start, call);

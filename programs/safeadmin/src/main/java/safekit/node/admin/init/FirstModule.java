@@ -32,6 +32,7 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.arbiter.ArbiterChange;
@@ -39,6 +40,7 @@ import safekit.node.admin.cluster.ClusterFeature;
 import safekit.node.admin.config.archive.Installation;
 import safekit.node.admin.config.archive.Template;
 import safekit.node.admin.config.delivery.ModuleDelivery;
+import safekit.node.admin.imports.ImportFeature;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeSession;
 import safekit.node.admin.platform.module.ChangeRecord;
@@ -52,10 +54,15 @@ import safekit.node.errd.Systemctl;
  * Creates a module from a template and applies it on all its nodes, after creating a cluster if
  * there is none. No module is replaced.
  */
-public record FirstModule(DaemonContext context, ClusterFeature topology, ArbiterChange arbiters) {
+public record FirstModule(
+        DaemonContext context,
+        ClusterFeature topology,
+        ArbiterChange arbiters,
+        ImportFeature imports) {
     static final List<String> USUAL_AT_FIRST =
             Stream.of(
                             ProblemCode.NO_PRIMARY,
+                            ProblemCode.IMPORT_PENDING,
                             ProblemCode.SINGLE_NETWORK,
                             ProblemCode.NO_PROTECTION,
                             ProblemCode.NOTIFICATIONS_OFF,
@@ -78,8 +85,11 @@ public record FirstModule(DaemonContext context, ClusterFeature topology, Arbite
                 given.put(pair[0], pair[1]);
             }
         }
-        Map<String, String> all = TemplateValues.withSettings(given, settings(call));
+        List<String> settings = settings(call);
         Template template = new Installation(context.modules()).template(template(call));
+        Map<String, String> all =
+                TemplateValues.withSettings(
+                        TemplateValues.withOptions(given, template.declaration()), settings);
         // A script that names its directories gets no checker or socket that it did not ask for.
         boolean learns =
                 interactive
@@ -126,11 +136,38 @@ public record FirstModule(DaemonContext context, ClusterFeature topology, Arbite
         explainProposals(answers, call);
         requireComplete(answers, call);
         new UnusedOptions(answers).warn(call);
-        if (answers.needsCluster()) {
+        // The dialog has shown the plan before the confirmation.
+        boolean plans = answers.template().imports() && !call.has(InitOperations.DIALOG);
+        if (plans) {
+            checkAll(answers);
+            answers.template().plan().forEach(call::step);
+        }
+        boolean joins = answers.needsCluster();
+        if (joins) {
             new ArbiterQuestion(answers).check();
             topology.join(answers.address("node").toString(), answers.text("code"), "", call);
         }
         Cluster cluster = context.cluster().required();
+        if (joins || !plans) {
+            checkAll(answers);
+        }
+        String module = answers.text("module");
+        requireLocalSource(answers, cluster, call);
+        new MonitoringQuestions(answers).urlWarnings().forEach(call::warnWithLabel);
+        try (NodeSession own = context.client().local(call.caller().user())) {
+            install(own, answers, cluster, call);
+        }
+        summarize(module, answers.template().imports(), call);
+        var monitoring = new MonitoringQuestions(answers);
+        if (monitoring.wantsDrill() && !call.has(InitOperations.DIALOG)) {
+            monitoring.drillWarnings().forEach(call::step);
+        }
+        return call.has(InitOperations.DIALOG)
+                ? InitOutcome.finished(List.of())
+                : new StartOffer(answers, call).finish(context);
+    }
+
+    private static void checkAll(InitAnswers answers) throws IOException, CommandFailed {
         try {
             answers.requireImageSupport();
             for (String key : answers.keys()) {
@@ -139,20 +176,6 @@ public record FirstModule(DaemonContext context, ClusterFeature topology, Arbite
         } catch (InitAnswers.Wrong wrong) {
             throw CommandFailed.invalid(wrong.why());
         }
-        String module = answers.text("module");
-        requireLocalSource(answers, cluster, call);
-        new MonitoringQuestions(answers).urlWarnings().forEach(call::warnWithLabel);
-        try (NodeSession own = context.client().local(call.caller().user())) {
-            install(own, answers, cluster, call);
-        }
-        summarize(module, call);
-        var monitoring = new MonitoringQuestions(answers);
-        if (monitoring.wantsDrill() && !call.has(InitOperations.DIALOG)) {
-            monitoring.drillWarnings().forEach(call::step);
-        }
-        return call.has(InitOperations.DIALOG)
-                ? InitOutcome.finished(List.of())
-                : new StartOffer(answers, call).finish(context);
     }
 
     /** Shows the reasons for the proposals that are accepted without a question. */
@@ -212,6 +235,7 @@ public record FirstModule(DaemonContext context, ClusterFeature topology, Arbite
         List<String> nodes = answers.nodes(cluster);
         var install = ModuleOperations.INSTALL.forModule(module);
         String _ = own.call(call.request(install.with(ModuleOperations.ARCHIVE, template(call))));
+        boolean delivered = false;
         try {
             String xml = withHelpers(filled(answers, cluster, nodes), answers, call);
             String arbiter = new ArbiterQuestion(answers).node();
@@ -229,16 +253,30 @@ public record FirstModule(DaemonContext context, ClusterFeature topology, Arbite
                             module,
                             call,
                             () -> {
-                                answers.template().create(module, call);
+                                answers.template().create(call);
                                 preparation.apply(context.home().module(module), call);
                             });
+            delivered = true;
+            if (answers.template().imports()) {
+                if (answers.adoptsAddress()) {
+                    imports.adopt(module, answers.virtualAddress());
+                }
+                imports.copy(module, call);
+            }
         } catch (IOException | CommandFailed failed) {
             new ChangeRecord(context.home().module(module))
                     .rollBack(answers.template().values().environment(), call);
             call.warn("The module %s is removed again, because:".formatted(module));
-            var uninstall = ModuleOperations.UNINSTALL.forModule(module);
+            Request uninstall =
+                    call.request(
+                            ModuleOperations.UNINSTALL
+                                    .forModule(module)
+                                    .with(ModuleOperations.DISCARD, true));
+            if (delivered) {
+                removeFromOthers(nodes, module, uninstall, call);
+            }
             try {
-                String _ = own.call(call.request(uninstall.with(ModuleOperations.DISCARD, true)));
+                String _ = own.call(uninstall);
             } catch (CommandFailed notRemoved) {
                 call.warn("Error: " + failed.getMessage());
                 throw notRemoved;
@@ -252,6 +290,22 @@ public record FirstModule(DaemonContext context, ClusterFeature topology, Arbite
         } catch (CommandFailed failed) {
             call.warnWithLabel(
                     "only this node has the record of what init has changed: " + failed.sentence());
+        }
+    }
+
+    private void removeFromOthers(List<String> nodes, String module, Request uninstall, Call call)
+            throws CommandFailed {
+        var sessions = context.client().sessions(call);
+        for (String node : nodes) {
+            try {
+                if (!sessions.isHere(node)) {
+                    String _ = sessions.call(node, uninstall);
+                }
+            } catch (IOException | CommandFailed failed) {
+                call.warnWithLabel(
+                        "%s still has the module (%s). Run there: safekit module uninstall -m %s"
+                                .formatted(node, failed.getMessage(), module));
+            }
         }
     }
 
@@ -355,7 +409,8 @@ public record FirstModule(DaemonContext context, ClusterFeature topology, Arbite
     /**
      * Shows what is wrong with these nodes, but not the advice that applies to every new module.
      */
-    private void summarize(String module, Call call) throws IOException, CommandFailed {
+    private void summarize(String module, boolean imported, Call call)
+            throws IOException, CommandFailed {
         try {
             HealthReport health =
                     context.handlers().invoke(MonitoringOperations.HEALTHCHECK, module, call);
@@ -368,7 +423,7 @@ public record FirstModule(DaemonContext context, ClusterFeature topology, Arbite
         }
         call.step("Before production use, follow the advice of: safekit healthcheck -m " + module);
         List<Path> directories = FreedDirectories.of(context.modules().active(module));
-        if (!directories.isEmpty()) {
+        if (!directories.isEmpty() && !imported) {
             call.step(
                     "Check your backup jobs: tar --one-file-system and rsync -x will skip these new mount points: "
                             + directories.stream()

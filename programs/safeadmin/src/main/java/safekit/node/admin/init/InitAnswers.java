@@ -205,7 +205,8 @@ public record InitAnswers(
                 break;
             }
         }
-        return new InitVerdict(errors, unanswered().stream().map(Question::key).toList());
+        return new InitVerdict(
+                errors, unanswered().stream().map(Question::key).toList(), List.of());
     }
 
     /** Whether {@code init} has to make a cluster first. */
@@ -282,6 +283,15 @@ public record InitAnswers(
     VirtualIp virtualIp() throws CommandFailed {
         VirtualIp typed = VirtualIp.parse(text("ip"));
         return new VirtualIp(resolve(typed.address()).toString(), typed.interfaceName());
+    }
+
+    /** Whether the source of an import has the virtual IP address until its handover. */
+    boolean adoptsAddress() throws CommandFailed {
+        return given.containsKey("ip") && template.values().adopts(virtualAddress());
+    }
+
+    IpAddress virtualAddress() throws CommandFailed {
+        return resolve(VirtualIp.parse(text("ip")).address());
     }
 
     private static IpAddress resolve(String answer) throws CommandFailed {
@@ -432,9 +442,14 @@ public record InitAnswers(
     }
 
     private void checkSource() throws IOException, CommandFailed, Wrong {
+        String own = needsCluster() ? OwnNode.shortName() : clusters().required().ownNode();
+        if (template.imports() && !text("source").strip().equalsIgnoreCase(own)) {
+            throw CommandFailed.invalid(
+                    "this template imports its data on the node where init runs: omit --source");
+        }
         if (needsCluster()) {
             try (InvitedNode other = invited()) {
-                String _ = source(List.of(OwnNode.shortName(), other.hostName()));
+                String _ = source(List.of(own, other.hostName()));
             }
         } else {
             String _ = source(nodes(clusters().required()));
@@ -459,7 +474,13 @@ public record InitAnswers(
 
     private void checkOnAllNodes(Parameter<String> parameter, String value)
             throws IOException, CommandFailed, Wrong {
-        Arguments<Done> check = InitOperations.CHECK_HERE.arguments().with(parameter, value);
+        Arguments<Done> check =
+                InitOperations.CHECK_HERE
+                        .arguments()
+                        .with(parameter, value)
+                        .with(
+                                InitOperations.ADOPTED,
+                                parameter.equals(InitOperations.IP) && adoptsAddress());
         Request local = request(check.with(InitOperations.MAY_BE_MISSING, template.isDeclared()));
         client.local(user).call(local);
         Request elsewhere = request(check.with(InitOperations.MAY_BE_MISSING, true));

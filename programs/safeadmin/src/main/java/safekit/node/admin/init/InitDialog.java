@@ -49,7 +49,9 @@ public record InitDialog(InitAnswers answers, Call call) {
             Question next = unanswered.getFirst();
             return InitOutcome.asking(next, next.reasons().stream().map("  "::concat).toList());
         }
-        return confirmed ? InitOutcome.finished(List.of()) : askConfirmation();
+        return confirmed
+                ? InitOutcome.finished(answers.template().plan())
+                : askConfirmation(answers.template().plan());
     }
 
     private InitOutcome confirmation(String typed) {
@@ -60,14 +62,16 @@ public record InitDialog(InitAnswers answers, Call call) {
             return InitOutcome.finished(List.of());
         }
         call.warn("answer yes or no");
-        return askConfirmation();
+        return askConfirmation(List.of());
     }
 
-    private InitOutcome askConfirmation() {
+    private InitOutcome askConfirmation(List<String> plan) {
         String text =
-                "Create the module %s on its nodes? It is not started yet"
+                (answers.template().imports()
+                                ? "Create the module %s, and copy the source into it? The source keeps running"
+                                : "Create the module %s on its nodes? It is not started yet")
                         .formatted(answers.text("module"));
-        return InitOutcome.asking(Question.required(CONFIRMATION, text, "yes"), List.of());
+        return InitOutcome.asking(Question.required(CONFIRMATION, text, "yes"), plan);
     }
 
     private InitOutcome askAgain(InitAnswers.Wrong wrong) throws CommandFailed {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -22,6 +23,7 @@ import safekit.node.admin.arbiter.ArbiterChange;
 import safekit.node.admin.cluster.ClusterFeature;
 import safekit.node.admin.config.change.Change;
 import safekit.node.admin.config.change.ChangeHandlers;
+import safekit.node.admin.imports.ImportFeature;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.module.FreedDirectories;
@@ -39,8 +41,9 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
             DaemonContext context,
             ClusterFeature topology,
             ArbiterChange arbiters,
-            ChangeHandlers changes) {
-        this(context, new FirstModule(context, topology, arbiters), changes);
+            ChangeHandlers changes,
+            ImportFeature imports) {
+        this(context, new FirstModule(context, topology, arbiters, imports), changes);
     }
 
     @Override
@@ -81,7 +84,15 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
     private InitVerdict verify(Call call) throws IOException, CommandFailed {
         InitAnswers answers = creation.answers(call);
         new UnusedOptions(answers).warn(call);
-        return answers.verify();
+        InitVerdict verdict = answers.verify();
+        if (verdict.exitCode() != 0) {
+            return verdict;
+        }
+        try {
+            return new InitVerdict(Map.of(), List.of(), answers.template().plan());
+        } catch (CommandFailed refused) {
+            return new InitVerdict(Map.of("import", refused.sentence()), List.of(), List.of());
+        }
     }
 
     private InitQuestions questions(Call call) throws IOException, CommandFailed {
@@ -101,7 +112,7 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
             checks.checkName(Modules.valid(call.get(InitOperations.MODULE)));
         }
         if (call.has(InitOperations.IP)) {
-            checks.checkAddress(call.get(InitOperations.IP));
+            checks.checkAddress(call.get(InitOperations.IP), call.has(InitOperations.ADOPTED));
         }
         if (call.has(InitOperations.DIRECTORY)) {
             checks.checkDirectory(

@@ -30,6 +30,12 @@ public record LocalChecks(Modules modules) {
     private static final Duration SYSTEMCTL_TIMEOUT = Duration.ofSeconds(30);
 
     public void checkName(String name) throws IOException, CommandFailed {
+        if (modules.isInstalled(name) && Files.exists(modules.home(name).pendingImport())) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "the module %s exists, and its import has not finished".formatted(name))
+                    .advise("complete it with %s", "safekit module start -m " + name);
+        }
         if (modules.isInstalled(name)) {
             throw new CommandFailed(
                     Code.CONFLICT,
@@ -39,8 +45,12 @@ public record LocalChecks(Modules modules) {
         }
     }
 
-    /** Fails unless the address is free, and in a subnet of this machine or given its interface. */
-    public void checkAddress(String answer) throws IOException, CommandFailed {
+    /**
+     * Fails unless the address is free, and in a subnet of this machine or given its interface.
+     *
+     * @param adopted whether it may be in use, because the source of an import gives it up
+     */
+    public void checkAddress(String answer, boolean adopted) throws IOException, CommandFailed {
         VirtualIp vip = VirtualIp.parse(answer);
         String text = vip.address();
         IpAddress address = IpAddress.parse(text);
@@ -51,6 +61,9 @@ public record LocalChecks(Modules modules) {
         LocalAddress near = neighbour(address, vip.interfaceName(), own);
         refuseReserved(
                 address, near.subnetContains(address) ? near.prefixLength() : address.bits());
+        if (adopted) {
+            return;
+        }
         boolean mine = own.stream().anyMatch(each -> each.address().equals(address));
         var target = new AddressProbe.Target(near.interfaceName(), InetAddress.getByName(text));
         AddressProbe.Answer found = AddressProbe.ask(List.of(target), List.of(), PROBE);

@@ -7,6 +7,7 @@ import safekit.api.CommandFailed;
 import safekit.api.init.Question;
 import safekit.core.config.init.Proposal;
 import safekit.core.config.init.TcpPort;
+import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TemplateParameter.Use;
 import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.init.UrlCheck;
@@ -83,11 +84,12 @@ record MonitoringQuestions(InitAnswers answers) {
 
     List<TcpPort> ports() throws CommandFailed {
         String typed = answers.given().getOrDefault(PORTS, answers.portProposal().answer());
-        if (typed.isBlank() || typed.strip().equalsIgnoreCase("none") || TypedAnswers.isNo(typed)) {
+        if (TypedAnswers.ports(typed).isEmpty()) {
             return List.of();
         }
-        if (!answers.template().isGeneric()) {
-            throw CommandFailed.invalid("--ports is only for mirror.safe: omit it");
+        if (!answers.template().isGeneric() && !templateChecksPorts()) {
+            throw CommandFailed.invalid(
+                    "--ports is only for mirror.safe and templates with the parameter PORTS: omit it");
         }
         var ports = new ArrayList<TcpPort>();
         for (String word : TypedAnswers.services(typed)) {
@@ -103,6 +105,10 @@ record MonitoringQuestions(InitAnswers answers) {
             ports.add(port);
         }
         return ports;
+    }
+
+    private boolean templateChecksPorts() {
+        return answers.template().source().declaration().declares(TemplateParameter.PORTS);
     }
 
     /** Empty if no URL was given. */
@@ -125,7 +131,9 @@ record MonitoringQuestions(InitAnswers answers) {
      * Requests the page while the application still runs here, to see whether it can be checked.
      */
     List<String> urlWarnings() throws CommandFailed {
-        HttpTarget page = httpChecker().isEmpty() ? null : UrlCheck.trial(answers.text(URL));
+        boolean runsHere = answers.template().values().value("FROM").isEmpty();
+        HttpTarget page =
+                httpChecker().isEmpty() || !runsHere ? null : UrlCheck.trial(answers.text(URL));
         Probe.Answer answer = page == null ? Probe.UP : new HttpProbe(page).result();
         return answer.isBroken()
                 ? List.of(Text.phrase("probe.unproven", "of --url", answer.reason()).english())
@@ -151,7 +159,7 @@ record MonitoringQuestions(InitAnswers answers) {
     /** Writes the answers into userconfig.xml. */
     String fill(String userconfig) throws CommandFailed {
         String xml = userconfig;
-        for (TcpPort port : ports()) {
+        for (TcpPort port : templateChecksPorts() ? List.<TcpPort>of() : ports()) {
             xml = ConfigEdits.withChecker(xml, answers.preparation().checker(port));
         }
         if (!httpChecker().isEmpty()) {

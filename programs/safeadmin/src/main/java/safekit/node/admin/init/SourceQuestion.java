@@ -56,7 +56,7 @@ final class SourceQuestion {
 
     /** The table and what the first start will replace, without a question. */
     List<String> conclusion() throws CommandFailed {
-        var lines = new ArrayList<>(start.table());
+        var lines = new ArrayList<>(imports() ? List.<String>of() : start.table());
         lines.addAll(start.consequences(source()));
         return lines;
     }
@@ -73,7 +73,7 @@ final class SourceQuestion {
                         "Source node, whose data is copied to the other one",
                         start.defaultSource());
         if (!asked.equals(KEY)) {
-            return answers.given().containsKey(KEY)
+            return answers.given().containsKey(KEY) || imports()
                     ? InitOutcome.finished(conclusion())
                     : InitOutcome.asking(question, start.table());
         }
@@ -87,14 +87,21 @@ final class SourceQuestion {
 
     /** Whether nobody has chosen the source, and the default may be the wrong node. */
     boolean isDoubtful() {
-        return answers.text(KEY).isEmpty() && start.isDefaultDoubtful();
+        return !imports() && answers.text(KEY).isEmpty() && start.isDefaultDoubtful();
     }
 
     /** The chosen node. "yes" accepts the default: a script may answer everything with it. */
     String source() throws CommandFailed {
+        if (imports()) {
+            return start.self();
+        }
         String typed = answers.text(KEY);
         boolean byDefault =
                 typed.isEmpty() || (TypedAnswers.isYes(typed) && !nodes.contains(typed));
         return byDefault ? start.defaultSource() : answers.source(nodes);
+    }
+
+    private boolean imports() {
+        return answers.template().imports();
     }
 }

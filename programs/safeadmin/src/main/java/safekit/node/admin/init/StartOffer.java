@@ -60,7 +60,10 @@ public final class StartOffer {
             call.warn("answer yes or no");
         }
         String text =
-                "Start %s now? This restarts the application if it is running".formatted(module);
+                (answers.template().imports()
+                                ? "Start %s now? This stops the source, and runs its copy instead"
+                                : "Start %s now? This restarts the application if it is running")
+                        .formatted(module);
         return InitOutcome.asking(Question.required(KEY, text, "yes"), notes);
     }
 
@@ -175,6 +178,8 @@ public final class StartOffer {
     private String command(@Nullable SourceQuestion source) throws CommandFailed {
         return "safekit module start -m "
                 + module
-                + (source == null || !replicates() ? "" : " --source " + source.source());
+                + (source == null || !replicates() || answers.template().imports()
+                        ? ""
+                        : " --source " + source.source());
     }
 }

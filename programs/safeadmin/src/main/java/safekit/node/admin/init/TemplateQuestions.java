@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
 import safekit.api.init.Question;
 import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TemplateValues;
@@ -19,6 +20,7 @@ import safekit.core.diagnostics.problem.Text;
 import safekit.node.admin.config.archive.Template;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.ChangeRecord;
+import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.module.SetupScript;
 import safekit.node.cluster.Cluster;
 import safekit.node.disk.FileCounter;
@@ -26,13 +28,20 @@ import safekit.node.errd.Systemctl;
 import safekit.node.home.Home;
 import safekit.node.local.Reporter;
 
-/** The part of {@code init} that a template defines: its parameters and its setup script. */
+/**
+ * The part of {@code init} that a template defines: its parameters and its scripts.
+ *
+ * @param module the name of the new module; empty while there is no valid one
+ * @param imports see {@link Template#imports}
+ */
 public record TemplateQuestions(
         Home home,
         Template source,
         TemplateValues values,
         LearnedServices learned,
-        Language language) {
+        Language language,
+        String module,
+        boolean imports) {
     /**
      * Looks for an existing installation that fits the answers so far.
      *
@@ -46,6 +55,8 @@ public record TemplateQuestions(
             Language language)
             throws IOException, CommandFailed {
         Home home = context.home();
+        String name = given.getOrDefault("module", "");
+        String module = Modules.isName(name) ? name : "";
         var typed = new TemplateValues(template.declaration(), template.userconfig(), given, "");
         LearnedServices learned = LearnedServices.NOTHING;
         String found;
@@ -58,11 +69,19 @@ public record TemplateQuestions(
                             typed.value(TemplateParameter.VIRTUAL_IP).contains(":"));
             found = TemplateParameter.DIRECTORY + "=" + learned.directories().answer();
         } else {
-            found = template.run(home, SetupScript.DISCOVER, typed.answered());
+            found = template.run(home, SetupScript.DISCOVER, withModule(typed.answered(), module));
         }
         var values =
                 new TemplateValues(template.declaration(), template.userconfig(), given, found);
-        return new TemplateQuestions(home, template, values, learned, language);
+        return new TemplateQuestions(
+                home, template, values, learned, language, module, template.imports());
+    }
+
+    private static Map<String, String> withModule(Map<String, String> environment, String module) {
+        if (!module.isEmpty()) {
+            environment.put("SAFEMODULE", module);
+        }
+        return environment;
     }
 
     private static @Nullable String peer(@Nullable Cluster cluster, Map<String, String> given) {
@@ -158,12 +177,31 @@ public record TemplateQuestions(
         }
     }
 
-    /** Prepares the application's data and settings on this node. */
-    void create(String module, Reporter reporter) throws IOException, CommandFailed {
-        Map<String, String> environment = values.environment();
-        environment.put("SAFEMODULE", module);
+    private Map<String, String> creationEnvironment() {
+        Map<String, String> environment = withModule(values.environment(), module);
         environment.put("SAFEUSERVAR", home.module(module).userVar().toString());
-        source.run(home, SetupScript.CREATE, environment).lines().forEach(reporter::step);
+        return environment;
+    }
+
+    /** What the import will do; empty if the template has none. Fails with its objections. */
+    List<String> plan() throws IOException, CommandFailed {
+        try {
+            return imports
+                    ? printable(source.run(home, SetupScript.PLAN, creationEnvironment()))
+                    : List.of();
+        } catch (CommandFailed refused) {
+            throw new CommandFailed(Code.CONFLICT, "the source cannot be imported")
+                    .because(String.join("\n", printable(refused.problem().cause())));
+        }
+    }
+
+    private static List<String> printable(String output) {
+        return output.lines().map(each -> each.replaceAll("[\\p{Cc}&&[^\\t]]", "?")).toList();
+    }
+
+    /** Prepares the application's data and settings on this node. */
+    void create(Reporter reporter) throws IOException, CommandFailed {
+        source.run(home, SetupScript.CREATE, creationEnvironment()).lines().forEach(reporter::step);
         if (isDeclared()) {
             new ChangeRecord(home.module(module)).finish();
         }
@@ -171,7 +209,7 @@ public record TemplateQuestions(
 
     /** The command with which a client connects; empty if the template knows none. */
     String connection() throws IOException, CommandFailed {
-        Map<String, String> environment = values.environment();
+        Map<String, String> environment = withModule(values.environment(), module);
         environment.remove(TemplateParameter.PASSWORD);
         return source.run(home, SetupScript.CONNECT, environment);
     }

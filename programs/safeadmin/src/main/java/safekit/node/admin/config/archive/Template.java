@@ -53,6 +53,12 @@ public record Template(Path archive, String userconfig, TemplateDeclaration decl
         return parsed.usable();
     }
 
+    /** Whether it copies a running source into the module before the first start. */
+    public boolean imports() throws IOException, CommandFailed {
+        return !declaration.isImplicit()
+                && ModuleArchive.file(archive, Path.of("bin/import")) != null;
+    }
+
     /** Runs its {@link SetupScript} from a temporary copy, and returns the output. */
     public String run(Home home, SetupScript action, Map<String, String> values)
             throws IOException, CommandFailed {

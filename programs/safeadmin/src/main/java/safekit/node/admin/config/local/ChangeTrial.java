@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.core.config.Finding;
@@ -90,13 +91,27 @@ public final class ChangeTrial {
                 findings.add(risks.unknownService(service));
             }
         }
+        if (!isNewImport()) {
+            findings.addAll(
+                    usedAddresses(each -> change.isNew(each) && !isConfiguredElsewhere(each)));
+        }
+        return findings;
+    }
+
+    /** Its source may still have the address. That is checked by init, and before the handover. */
+    private boolean isNewImport() throws IOException {
+        return !context.modules().isConfigured(module)
+                && Scripts.find(context.home().module(module).current().resolve("bin"), "import")
+                        != null;
+    }
+
+    /** Those of the selected virtual IP addresses that a machine has now. */
+    public List<Finding> usedAddresses(Predicate<AddressConfig> selected) throws IOException {
+        var findings = new ArrayList<Finding>();
         VirtualIp vip = change.next().vip();
         for (InterfaceConfig link : vip == null ? List.<InterfaceConfig>of() : vip.interfaces()) {
             for (AddressConfig address : link.addresses()) {
-                String owner =
-                        change.isNew(address) && !isConfiguredElsewhere(address)
-                                ? owner(address, link.name())
-                                : null;
+                String owner = selected.test(address) ? owner(address, link.name()) : null;
                 if (owner != null) {
                     findings.add(risks.usedAddress(address, owner));
                 }

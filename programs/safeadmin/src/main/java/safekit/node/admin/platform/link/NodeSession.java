@@ -84,16 +84,27 @@ public interface NodeSession extends AutoCloseable {
      */
     default String call(Request request) throws IOException, CommandFailed {
         var out = new ByteArrayOutputStream();
+        call(request, output -> out.writeBytes(output.bytes()));
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    /** The same, but passes the standard output on as it comes. */
+    default void call(Request request, Consumer<Output> out) throws IOException, CommandFailed {
         var errors = new ByteArrayOutputStream();
         int code =
                 ask(
                         request,
-                        output -> (output.stream() == 1 ? out : errors).writeBytes(output.bytes()));
+                        output -> {
+                            if (output.stream() == 1) {
+                                out.accept(output);
+                            } else {
+                                errors.writeBytes(output.bytes());
+                            }
+                        });
         if (code != 0) {
             String reason = errors.toString(StandardCharsets.UTF_8).strip();
             throw new CommandFailed(Code.FAILED, reason.replaceFirst("^Error: ", ""));
         }
-        return out.toString(StandardCharsets.UTF_8);
     }
 
     /** Opens sessions for a user of this node. */

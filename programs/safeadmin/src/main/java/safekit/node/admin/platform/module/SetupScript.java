@@ -23,19 +23,22 @@ import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.script.Scripts;
 
-/** The actions of bin/setup in a template that has a declaration (docs/manual/templates.md). */
+/** The short actions of the scripts of a template with a declaration (docs/manual/templates.md). */
 public enum SetupScript {
-    DISCOVER(60),
-    CHECK(60),
-    CREATE(600),
-    CONNECT(60);
+    DISCOVER("setup", 60),
+    CHECK("setup", 60),
+    PLAN("import", 120),
+    CREATE("setup", 600),
+    CONNECT("setup", 60);
 
     private static final Duration GRACE = Duration.ofSeconds(2);
     private static final long LONGEST_OUTPUT = 1 << 20;
 
+    private final String scriptName;
     private final Duration timeout;
 
-    SetupScript(int seconds) {
+    SetupScript(String scriptName, int seconds) {
+        this.scriptName = scriptName;
         timeout = Duration.ofSeconds(seconds);
     }
 
@@ -53,7 +56,7 @@ public enum SetupScript {
     public String run(Home home, Path module, Map<String, String> values)
             throws IOException, CommandFailed {
         Path bin = module.resolve("bin");
-        Path script = Scripts.find(bin, "setup");
+        Path script = Scripts.find(bin, scriptName);
         if (script == null || Files.notExists(module.resolve(TemplateDeclaration.FILE))) {
             return "";
         }
@@ -76,7 +79,8 @@ public enum SetupScript {
                 return text;
             }
             throw new CommandFailed(
-                            Code.FAILED, "the template's script setup " + action + " failed")
+                            Code.FAILED,
+                            "the template's script %s %s failed".formatted(scriptName, action))
                     .because(reason(how, text));
         } finally {
             Files.delete(file);
@@ -86,10 +90,10 @@ public enum SetupScript {
     private String reason(ScriptEnd end, String output) {
         return switch (end) {
             case ScriptEnd.Exited(int code) ->
-                    output.isEmpty() ? "setup ended with " + code : output;
+                    output.isEmpty() ? scriptName + " ended with " + code : output;
             case ScriptEnd.NotStarted(String reason) -> reason;
             case ScriptEnd.TimedOut _, ScriptEnd.Killed _ ->
-                    "setup did not end within " + timeout.toSeconds() + " s";
+                    scriptName + " did not end within " + timeout.toSeconds() + " s";
         };
     }
 }

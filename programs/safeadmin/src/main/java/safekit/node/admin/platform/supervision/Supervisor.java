@@ -193,6 +193,12 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
+    /** Fails if this machine lacks something without which {@link #start} would refuse. */
+    public synchronized void requireStartable(String name, ModuleCommand command)
+            throws IOException, CommandFailed {
+        conditions.require(modules.requiredActive(name), modules.readable(name), command);
+    }
+
     /** Starts the process. If it cannot be recorded or watched, it is killed and this fails. */
     private void launch(ModuleStart start) throws IOException {
         ModuleHome module = start.module();
