@@ -1,0 +1,45 @@
+<!DOCTYPE safe>
+<safe>
+  <!-- template.xml describes the macros that safekit init asks for. -->
+  <macro name="VIRTUAL_IP" value="10.1.0.126"/>
+  <macro name="DIRECTORY" value="/var/lib/safekit-servers/server"/>
+  <macro name="SIZE" value="20G"/>
+  <macro name="PORTS" value=""/>
+  <!-- Further options of systemd-nspawn, for example to bind a device of the node. -->
+  <macro name="NSPAWN_OPTIONS" value=""/>
+  <!-- These matter only until the first start. -->
+  <macro name="FROM" value=""/>
+  <macro name="EXCLUDE" value=""/>
+  <macro name="NODE_UNITS" value=""/>
+  <service mode="mirror" recovery="escalate" boot="on">
+    <heart>
+      <heartbeat name="default"></heartbeat>
+    </heart>
+    <vip>
+      <interface_list>
+        <interface check="on">
+          <real_interface>
+            <virtual_addr addr="%VIRTUAL_IP%" where="one_side_alias" check="on"/>
+          </real_interface>
+        </interface>
+      </interface_list>
+    </vip>
+    <rfs verify_days="30">
+      <replicated dir="%DIRECTORY%" image="%SIZE%"/>
+    </rfs>
+    <user nicestoptimeout="600s">
+      <var name="SELF_CONTAINED" value="yes"/>
+      <var name="VIRTUAL_IP" value="%VIRTUAL_IP%"/>
+      <var name="DIRECTORY" value="%DIRECTORY%"/>
+      <var name="SIZE" value="%SIZE%"/>
+      <var name="PORTS" value="%PORTS%"/>
+      <var name="NSPAWN_OPTIONS" value="%NSPAWN_OPTIONS%"/>
+      <var name="FROM" value="%FROM%"/>
+      <var name="EXCLUDE" value="%EXCLUDE%"/>
+      <var name="NODE_UNITS" value="%NODE_UNITS%"/>
+    </user>
+    <check>
+      <custom ident="server" when="prim" exec="checker" action="restart"/>
+    </check>
+  </service>
+</safe>
