@@ -6567,6 +6567,7 @@ paths:
       tags:
       - modules
       summary: Show the state, checks and restarts of each service on this node
+      description: For a whole server or Docker engine, it shows the failed units or the containers.
       x-role: Monitor
       x-operation: service list
       x-command: safekit service list -m AM
@@ -10494,6 +10495,90 @@ components:
       required:
       - source
       - lines
+    ApplicationReport:
+      type: object
+      properties:
+        system:
+          type: string
+        units:
+          type: array
+          items:
+            $ref: '#/components/schemas/ApplicationReportUnit'
+        ports:
+          type: array
+          items:
+            $ref: '#/components/schemas/ApplicationReportClosedPort'
+        containers:
+          type: array
+          items:
+            $ref: '#/components/schemas/ApplicationReportContainer'
+        unreplicated:
+          type: array
+          items:
+            $ref: '#/components/schemas/ApplicationReportUnreplicated'
+        omitted:
+          type: integer
+          format: int32
+      required:
+      - system
+      - units
+      - ports
+      - containers
+      - unreplicated
+      - omitted
+    ApplicationReportClosedPort:
+      type: object
+      properties:
+        port:
+          type: integer
+          format: int32
+        unit:
+          type: string
+      required:
+      - port
+      - unit
+    ApplicationReportContainer:
+      type: object
+      properties:
+        name:
+          type: string
+        state:
+          type: string
+        health:
+          type: string
+        image:
+          type: string
+        project:
+          type: string
+      required:
+      - name
+      - state
+      - health
+      - image
+      - project
+    ApplicationReportUnit:
+      type: object
+      properties:
+        name:
+          type: string
+        state:
+          type: string
+        description:
+          type: string
+      required:
+      - name
+      - state
+      - description
+    ApplicationReportUnreplicated:
+      type: object
+      properties:
+        path:
+          type: string
+        container:
+          type: string
+      required:
+      - path
+      - container
     BackupList:
       type: object
       properties:
@@ -13190,6 +13275,8 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ServiceListService'
+        workload:
+          $ref: '#/components/schemas/WorkloadState'
       required:
       - module
       - node
@@ -13738,3 +13825,32 @@ components:
           type: string
       required:
       - state
+    WorkloadState:
+      type: object
+      properties:
+        active:
+          type: boolean
+        report:
+          $ref: '#/components/schemas/ApplicationReport'
+        images:
+          type: array
+          items:
+            $ref: '#/components/schemas/WorkloadStateImageSpace'
+      required:
+      - active
+      - images
+    WorkloadStateImageSpace:
+      type: object
+      properties:
+        directory:
+          type: string
+        sizeBytes:
+          type: integer
+          format: int64
+        freeBytes:
+          type: integer
+          format: int64
+      required:
+      - directory
+      - sizeBytes
+      - freeBytes

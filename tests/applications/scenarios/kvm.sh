@@ -75,7 +75,7 @@ overlay_is_reported() {
     step "a snapshot overlay outside the replicated directory is reported"
     logged virsh.log on "$primary" virsh snapshot-create-as tiny --disk-only --no-metadata --diskspec vda,file=$overlay
     await 300 is_found "$primary" kvm $overlay
-    await says "qemu.* has written data to ${overlay%/*} on $primary" on node1 safekit status -m kvm
+    await says "qemu.* has data in ${overlay%/*} on $primary" on node1 safekit status -m kvm
 }
 kvm_faults() {
     local boots round command

@@ -39,6 +39,8 @@ public final class ServiceOperations {
     public static final Operation<ServiceList> LIST =
             SUBJECT.query("service list", Role.MONITOR, ServiceList.class)
                     .summary("show the state, checks and restarts of each service on this node")
+                    .description(
+                            "For a whole server or Docker engine, it shows the failed units or the containers.")
                     .with(Common.MODULE)
                     .example("safekit service list -m wiki", "see which service of wiki has failed")
                     .add();

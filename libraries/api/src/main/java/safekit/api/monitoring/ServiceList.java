@@ -5,11 +5,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import safekit.api.Printer;
 import safekit.api.Result;
 
-/** The services of a module on one node, in their start order. */
-public record ServiceList(String module, String node, List<Service> services) implements Result {
+/**
+ * The services of a module on one node, in their start order.
+ *
+ * @param workload null unless the module runs a whole server or container engine
+ */
+public record ServiceList(
+        String module, String node, List<Service> services, @Nullable WorkloadState workload)
+        implements Result {
     /**
      * @param state as systemd reports it
      * @param helper whether clients are served without it
@@ -38,13 +45,24 @@ public record ServiceList(String module, String node, List<Service> services) im
 
     @Override
     public void print(Printer out) {
-        if (services.isEmpty()) {
+        if (services.isEmpty() && workload == null) {
             out.line(module + " runs no systemd services.");
         }
         table().forEach(out::line);
     }
 
     List<String> table() {
+        var lines = new ArrayList<>(serviceTable());
+        if (workload != null) {
+            if (!lines.isEmpty()) {
+                lines.add("");
+            }
+            lines.addAll(workload.lines(module, node));
+        }
+        return lines;
+    }
+
+    private List<String> serviceTable() {
         if (services.isEmpty()) {
             return List.of();
         }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import safekit.api.monitoring.ApplicationLogs.Log;
 import safekit.core.config.module.application.User;
 import safekit.core.diagnostics.message.ErrorLines;
+import safekit.core.diagnostics.message.JournalLines;
 import safekit.core.diagnostics.support.Redactor;
 import safekit.linux.process.Program;
 import safekit.node.errd.ResolvedService;
@@ -27,15 +28,20 @@ import safekit.node.errd.SystemdUnit;
 import safekit.node.home.ModuleHome;
 
 /**
- * Reads the logs of a module's application: the journal of its services, the files *.log in
- * SAFEUSERVAR, and those in the variable APPLICATION_LOG.
+ * Reads the logs of a module's application: the output of its script application_log, the journal
+ * of its services, the files *.log in SAFEUSERVAR, and those in the variable APPLICATION_LOG.
  *
  * <p>Child processes with a timeout read the files, because a log may be on a hanging disk, or on
  * the FUSE mount that this very process serves.
  *
  * @param environment that of the module's scripts
+ * @param runsScript false for the logs of a single service
  */
-public record ApplicationLog(ModuleHome home, Map<String, String> environment) {
+public record ApplicationLog(ModuleHome home, Map<String, String> environment, boolean runsScript) {
+    /** The name of the script, and the source of its log. */
+    public static final String SCRIPT = "application_log";
+
+    private static final int MAX_LINE_LENGTH = 4000;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_BYTES = 256 << 10;
     private static final int MAX_JOURNAL_LINES = 2000;
@@ -63,6 +69,10 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment) {
 
     private interface Reader {
         String read() throws IOException;
+    }
+
+    public ApplicationLog(ModuleHome home, Map<String, String> environment) {
+        this(home, environment, true);
     }
 
     public Mark mark() {
@@ -118,7 +128,7 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment) {
         }
         var own = new HashMap<>(environment);
         own.putAll(Map.of(User.SERVICES, service, User.REPLACES, "", "APPLICATION_LOG", ""));
-        return new ApplicationLog(home, own);
+        return new ApplicationLog(home, own, false);
     }
 
     /** The last lines of each log. */
@@ -149,6 +159,9 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment) {
                             lines,
                             () -> journal(service, since.time(), lines)));
         }
+        if (runsScript && Scripts.find(home.userBin(), SCRIPT) != null) {
+            logs.add(read(SCRIPT, lines, () -> fromScript(since.time(), lines)));
+        }
         for (LogFile file : listing.files()) {
             long offset = since.sizes().getOrDefault(file.path(), 0L);
             logs.add(read(file.path(), lines, () -> contents(file, offset)));
@@ -164,6 +177,20 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment) {
         } catch (IOException e) {
             return new Log(source, List.of(), e.getMessage());
         }
+    }
+
+    private String fromScript(Instant since, int count) throws IOException {
+        List<String> lines =
+                QueryScript.run(home, environment, SCRIPT, "" + Math.min(count, MAX_JOURNAL_LINES))
+                        .lines()
+                        .toList();
+        List<String> wanted =
+                since.isAfter(Instant.EPOCH) ? JournalLines.since(lines, since) : lines;
+        // Masked first, because a truncated secret would not be recognized.
+        return masked(String.join("\n", wanted))
+                .lines()
+                .map(line -> line.substring(0, Math.min(line.length(), MAX_LINE_LENGTH)))
+                .collect(Collectors.joining("\n"));
     }
 
     private static String journal(String name, Instant since, int lines) throws IOException {

@@ -2,6 +2,7 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -213,6 +214,9 @@ class ImageTest extends OnTwoNodes {
                     node,
                     "sed -i '/SELF_CONTAINED/!s|</user>|<var name=\"SELF_CONTAINED\" value=\"yes\"/>&|' safekit/modules/notes/conf/userconfig.xml");
             node.script("shell", "#!/bin/sh\nexec \"$@\"\n");
+            node.script("report", "#!/bin/sh\nexec cat \"$NOTES_DIRECTORY/report\"\n");
+            node.script(
+                    "application_log", "#!/bin/sh\nexec tail -n $1 \"$NOTES_DIRECTORY/journal\"\n");
         }
         configure("image=\"160M\"");
         pair.paired();
@@ -241,6 +245,37 @@ class ImageTest extends OnTwoNodes {
         assertThat(refused.err()).contains("runs on node1");
         assertThat(refused.exit()).isEqualTo(125);
         assertThat(node2.safekit("-H", "node1", "shell", "-m", "notes").exit()).isEqualTo(2);
+    }
+
+    @Test
+    @Order(9)
+    void status_shows_what_a_self_contained_application_reports() {
+        selfContained();
+        assertThat(node2.attempt("status", "-o", "json").out())
+                .contains("\"workload\"")
+                .doesNotContain("\"report\"", "CHECK_FAILED");
+
+        sh(
+                node1,
+                "printf 'system\\tdegraded\\nunit\\tcron.service\\tfailed\\tJobs\\ncontainer\\tdb\\trunning\\tunhealthy\\tredis:7\\tshop\\n' >replicated/report; seq 5 >replicated/journal");
+        Await.until(
+                "the failed unit is a problem",
+                Await.patient(Duration.ofSeconds(40)),
+                () -> node2.safekit("status").out().contains("UNIT_FAILED"));
+        Outcome status = node2.attempt("status");
+        assertThat(status.out())
+                .containsPattern("cron.service +failed +Jobs")
+                .containsPattern("db +running +unhealthy +redis:7 +shop")
+                .contains("CONTAINER_FAILING", "MiB free of");
+        assertThat(status.exit()).isEqualTo(1);
+        assertThat(node1.attempt("log", "application", "-s", "2").out())
+                .contains("==> application_log <==\n4\n5\n");
+        assertThat(node2.attempt("log", "application").err()).contains("not mounted on this node");
+
+        node2.order("drill", "--yes", "--port", "" + NotesModule.PORT);
+        pair.paired();
+        sh(node1, "printf 'system\\trunning\\n' >replicated/report");
+        Await.until("all is well", PROGRESS, () -> node2.attempt("status").succeeded());
     }
 
     @Test

@@ -52,6 +52,9 @@ public enum ProblemCode {
     APPLICATION_FAILING(WARNING, Trait.CAUSE),
     APPLICATION_HANDED_OVER(NOTICE),
     RECENT_RESTARTS(NOTICE),
+    UNIT_FAILED(WARNING, Trait.INNER),
+    CONTAINER_FAILING(WARNING, Trait.INNER),
+    PORT_CLOSED(NOTICE, Trait.INNER),
 
     // Failover
     HEARTBEAT_DOWN(WARNING),
@@ -232,6 +235,8 @@ public enum ProblemCode {
         PEER,
         /** An administrator has asked for it, or has not finished setting something up. */
         REQUESTED,
+        /** It concerns a part of a server or engine, and moves with it to the other node. */
+        INNER,
         /** It normally ends by itself. */
         TRANSIENT,
         /** Its node may be unable to send notifications. */

@@ -67,14 +67,14 @@ public record Coverage(String module, List<String> covered, Predicate<String> is
     }
 
     /** One command for all directories, because each run restarts the application. */
-    static Fix replicate(String module, String node, List<String> directories) {
+    public static Fix replicate(String module, String node, List<String> directories) {
         return Fix.run(
                         "safekit module add-directory %s -m %s --source %s"
                                 .formatted(shellWords(directories), module, node))
                 .when("when.replicateFrom", node);
     }
 
-    static Fix declareLocal(String module, String path) {
+    public static Fix declareLocal(String module, String path) {
         String attribute = path.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
         return Fix.run("safekit -H '*' -E " + module).when("when.declaredLocal", attribute);
     }

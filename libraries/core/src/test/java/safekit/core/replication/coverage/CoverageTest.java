@@ -34,7 +34,7 @@ class CoverageTest {
                 .map(problem -> problem.reportedBy("node1").what())
                 .singleElement()
                 .asString()
-                .contains("server has written data to " + location + " on node1");
+                .contains("server has data in " + location + " on node1");
     }
 
     @ParameterizedTest

@@ -161,7 +161,10 @@ record DrillPlanner(DaemonContext context, Call call, DrillNodes nodes, Language
         }
         for (ClusterStatus.Finding each : status.matters()) {
             if (each.module().equals(call.module())
-                    && !each.severity().equals(Severity.NOTICE.word())) {
+                    && !each.severity().equals(Severity.NOTICE.word())
+                    && ProblemCode.find(each.code())
+                            .filter(code -> code.is(ProblemCode.Trait.INNER))
+                            .isEmpty()) {
                 throw unhealthy(each.what(), "status");
             }
         }

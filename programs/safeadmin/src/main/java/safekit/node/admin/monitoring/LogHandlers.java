@@ -2,6 +2,7 @@ package safekit.node.admin.monitoring;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -18,10 +19,11 @@ import safekit.api.monitoring.CommandHistory;
 import safekit.api.monitoring.LogExcerpt;
 import safekit.api.monitoring.LogMessage;
 import safekit.api.monitoring.StateExplanation;
-import safekit.core.config.module.application.User;
+import safekit.core.config.module.ModuleConfig;
 import safekit.core.diagnostics.message.CommandLogLine;
 import safekit.core.diagnostics.why.Chain;
 import safekit.linux.concurrent.Poll;
+import safekit.linux.mount.MountTable;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.DateArgument;
@@ -64,8 +66,8 @@ public record LogHandlers(DaemonContext context, Records records) {
 
     private ApplicationLogs applicationLog(Call call) throws IOException, CommandFailed {
         ModuleHome module = context.configured(call);
-        User user = context.modules().requiredConfig(module.name()).user();
-        var log = new ApplicationLog(module, Scripts.environment(module, user));
+        ModuleConfig config = context.modules().requiredConfig(module.name());
+        var log = new ApplicationLog(module, Scripts.environment(module, config.user()));
         if (call.has(MonitoringOperations.ONLY_SERVICE)) {
             log =
                     log.of(
@@ -74,7 +76,24 @@ public record LogHandlers(DaemonContext context, Records records) {
                                             module.name(),
                                             call.get(MonitoringOperations.ONLY_SERVICE)));
         }
-        return new ApplicationLogs(log.tail(call.get(MonitoringOperations.LINES)));
+        var logs = new ArrayList<>(log.tail(call.get(MonitoringOperations.LINES)));
+        MountTable mounts = MountTable.read();
+        if (config.images().stream()
+                .anyMatch(each -> mounts.image(Path.of(each.directory())) == null)) {
+            logs.replaceAll(each -> withoutImage(each, module.name()));
+        }
+        return new ApplicationLogs(logs);
+    }
+
+    /** Explains why the module's script has found nothing. */
+    private static ApplicationLogs.Log withoutImage(ApplicationLogs.Log log, String module) {
+        return log.source().equals(ApplicationLog.SCRIPT) && log.lines().isEmpty()
+                ? new ApplicationLogs.Log(
+                        log.source(),
+                        List.of(),
+                        "the journal is in the image of %s, which is not mounted on this node. Read it on the primary, which safekit status -m %s shows"
+                                .formatted(module, module))
+                : log;
     }
 
     private void follow(Call call, Consumer<LogMessage> messages)

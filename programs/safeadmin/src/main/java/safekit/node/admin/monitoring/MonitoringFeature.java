@@ -16,6 +16,7 @@ public final class MonitoringFeature implements Feature {
     private final LocalModules local;
     private final Records records;
     private final StatusHandlers status;
+    private final ReportMonitor reports;
 
     public MonitoringFeature(
             DaemonContext context,
@@ -28,11 +29,17 @@ public final class MonitoringFeature implements Feature {
         this.boots = boots;
         this.local = local;
         this.records = records;
-        status = new StatusHandlers(context, board, local);
+        reports = new ReportMonitor(context, board);
+        status = new StatusHandlers(context, board, local, reports);
     }
 
     public StatusHandlers status() {
         return status;
+    }
+
+    @Override
+    public void start() {
+        board.addSource(ReportMonitor.SUBJECT, reports);
     }
 
     @Override
@@ -42,7 +49,7 @@ public final class MonitoringFeature implements Feature {
         new StateHandlers(context, records, new SharedStates(context.states()::of))
                 .register(handlers);
         new LogHandlers(context, records).register(handlers);
-        new ServiceHandlers(context).register(handlers);
+        new ServiceHandlers(context, reports).register(handlers);
         new ShellHandlers(context, status).register(handlers);
         new WhatIfHandlers(context, records).register(handlers);
         new UpgradeHandlers(context, boots, local).register(handlers);

@@ -27,7 +27,7 @@ import safekit.node.home.ModuleHome;
 import safekit.node.script.ScriptServices;
 
 /** Lists and restarts the single services of a module on this node. */
-record ServiceHandlers(DaemonContext context) {
+record ServiceHandlers(DaemonContext context, ReportMonitor reports) {
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(30);
 
@@ -65,7 +65,11 @@ record ServiceHandlers(DaemonContext context) {
                                 active ? restarts(unit, since) : 0));
             }
         }
-        return new ServiceList(module.name(), context.cluster().required().ownNode(), services);
+        return new ServiceList(
+                module.name(),
+                context.cluster().required().ownNode(),
+                services,
+                reports.workload(module.name()));
     }
 
     private Map<String, String> checks(String module, ModuleConfig config, String service)

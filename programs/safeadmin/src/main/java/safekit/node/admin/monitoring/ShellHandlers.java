@@ -3,11 +3,13 @@ package safekit.node.admin.monitoring;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ServiceOperations;
 import safekit.api.control.ShellCommand;
 import safekit.core.config.module.application.User;
+import safekit.core.diagnostics.status.Member;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
@@ -44,11 +46,19 @@ record ShellHandlers(DaemonContext context, StatusHandlers status) {
                 module.userBin().toString(), Scripts.environment(module, user), script.toString());
     }
 
+    /** Also while its application fails, when a shell is needed most. */
+    private static boolean isActive(Member member, String module) {
+        return member.modules().stream()
+                .filter(each -> each.module().equals(module))
+                .flatMap(each -> Stream.ofNullable(each.condition()))
+                .anyMatch(condition -> condition.state().state().serves());
+    }
+
     private CommandFailed notHere(String module) throws IOException, CommandFailed {
         Optional<String> node =
-                status.lastKnown().modules().stream()
-                        .filter(line -> line.module().equals(module))
-                        .flatMap(line -> line.serving().stream())
+                status.lastKnown().members().stream()
+                        .filter(member -> isActive(member, module))
+                        .map(Member::node)
                         .findFirst();
         if (node.isEmpty()) {
             return new CommandFailed(

@@ -20,6 +20,7 @@ import safekit.api.catalog.SuggestedCommands;
 import safekit.api.monitoring.ClusterStatus;
 import safekit.api.monitoring.FailoverEstimate;
 import safekit.api.monitoring.NodeStatus;
+import safekit.api.monitoring.ServiceList;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Heart;
 import safekit.core.diagnostics.problem.Language;
@@ -60,6 +61,7 @@ public final class StatusHandlers {
     private final ProblemBoard board;
     private final LocalModules local;
     private final CurrentMembers current;
+    private final ReportMonitor reports;
     private final List<Detail> details = new ArrayList<>();
     private ReplicaList replicas = List::of;
     private volatile Deadline nextDating = Deadline.after(DATING_INTERVAL);
@@ -72,7 +74,9 @@ public final class StatusHandlers {
         ClusterStatus addTo(ClusterStatus status, List<ModuleHome> modules) throws IOException;
     }
 
-    public StatusHandlers(DaemonContext context, ProblemBoard board, LocalModules local) {
+    StatusHandlers(
+            DaemonContext context, ProblemBoard board, LocalModules local, ReportMonitor reports) {
+        this.reports = reports;
         this.context = context;
         this.board = board;
         this.local = local;
@@ -103,6 +107,15 @@ public final class StatusHandlers {
 
     private ClusterStatus describe(Call call) throws IOException, CommandFailed {
         Verdict verdict = status(call);
+        boolean reported = call.has(Common.MODULE) && reports.hasScript(call.module());
+        ServiceList services =
+                reported || Systemctl.SYSTEM.isBooted()
+                        ? askServingNode(call, verdict, ServiceOperations.LIST)
+                        : null;
+        if (reported) {
+            // That request has renewed the report, whose problems must match the table.
+            verdict = status(call);
+        }
         Language language = call.language();
         long now = Dates.now().getEpochSecond();
         var shown = new ArrayList<ModuleHome>();
@@ -126,9 +139,7 @@ public final class StatusHandlers {
         }
         return status.withApplications(
                 addresses,
-                Systemctl.SYSTEM.isBooted()
-                        ? askServingNode(call, verdict, ServiceOperations.LIST)
-                        : null,
+                services,
                 verdict.modules().stream().anyMatch(verdict::canFailOver)
                         ? askServingNode(call, verdict, MonitoringOperations.STATUS_FAILOVER)
                         : null);

@@ -1,0 +1,198 @@
+package safekit.node.admin.monitoring;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.monitoring.WorkloadState;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.diagnostics.problem.Problem;
+import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.core.diagnostics.status.ApplicationReport;
+import safekit.core.diagnostics.status.Condition;
+import safekit.core.diagnostics.status.ReportProblems;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
+import safekit.linux.mount.MountTable;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemBoard;
+import safekit.node.script.QueryScript;
+import safekit.node.script.Scripts;
+import safekit.node.store.MaintenanceFiles;
+
+/**
+ * Runs the script {@code report} of each module that is active on this node. It runs in the
+ * background, so that a server that hangs delays no command. Thread-safe.
+ */
+final class ReportMonitor implements ProblemBoard.Source {
+    static final String SUBJECT = "the state of the application";
+
+    private static final String SCRIPT = "report";
+    private static final Duration INTERVAL = Duration.ofSeconds(20);
+
+    /** A command gets a report of this age, and otherwise waits a moment for a new one. */
+    private static final Duration RECENT = Duration.ofSeconds(1);
+
+    private static final long WAIT_MILLIS = 2000;
+
+    /** For how long the script may fail, as it does while a server boots. */
+    private static final Duration GRACE = Duration.ofMinutes(10);
+
+    private final DaemonContext context;
+    private final ProblemBoard board;
+    private final Map<String, Watch> watches = new ConcurrentHashMap<>();
+
+    ReportMonitor(DaemonContext context, ProblemBoard board) {
+        this.context = context;
+        this.board = board;
+    }
+
+    boolean hasScript(String module) {
+        return Scripts.find(context.home().module(module).userBin(), SCRIPT) != null;
+    }
+
+    @Override
+    public List<Problem> find() throws IOException {
+        List<String> active =
+                context.modules().configured().stream()
+                        .filter(this::isActive)
+                        .filter(this::hasScript)
+                        .toList();
+        watches.keySet().retainAll(active);
+        var problems = new ArrayList<Problem>();
+        for (String module : active) {
+            Watch watch = watch(module);
+            watch.runIfDue();
+            problems.addAll(watch.problems);
+        }
+        return problems;
+    }
+
+    /** Null if the module has no such script. */
+    @Nullable WorkloadState workload(String module) throws IOException {
+        if (!hasScript(module)) {
+            return null;
+        }
+        return context.states().of(module).state().serves()
+                ? watch(module).current()
+                : new WorkloadState(false, null, List.of());
+    }
+
+    /** As of the module's last sign of life, which costs no request. */
+    private boolean isActive(String module) {
+        String pulse = context.settings().publisher().conditions().getOrDefault(module, "");
+        Condition condition = Condition.parse(pulse.lines().findFirst().orElse(""));
+        return condition != null
+                && condition.state().state().serves()
+                && condition.state().isReady();
+    }
+
+    private Watch watch(String module) {
+        return watches.computeIfAbsent(module, name -> new Watch(context.home().module(name)));
+    }
+
+    /** One module, from the end of its start on this node until its next transition. */
+    private final class Watch {
+        private final ModuleHome module;
+        private volatile WorkloadState latest = new WorkloadState(true, null, List.of());
+        private volatile List<Problem> problems = List.of();
+        private volatile Deadline due = Deadline.after(Duration.ZERO);
+        private volatile Deadline stale = due;
+        private volatile Deadline tolerated = Deadline.after(GRACE);
+
+        /** Guarded by this. */
+        private CompletableFuture<Boolean> run = CompletableFuture.completedFuture(true);
+
+        Watch(ModuleHome module) {
+            this.module = module;
+        }
+
+        void runIfDue() {
+            var _ = runAfter(due);
+        }
+
+        WorkloadState current() {
+            boolean _ =
+                    runAfter(stale)
+                            .copy()
+                            .completeOnTimeout(false, WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                            .join();
+            return latest;
+        }
+
+        private synchronized CompletableFuture<Boolean> runAfter(Deadline time) {
+            if (run.isDone() && time.hasPassed()) {
+                due = Deadline.after(INTERVAL);
+                run = Threads.supply("report of " + module.name(), this::update);
+            }
+            return run;
+        }
+
+        /** Returns whether the script has answered. Until it does, the earlier problems stay. */
+        private boolean update() {
+            List<Problem> before = problems;
+            List<WorkloadState.ImageSpace> images = List.of();
+            ApplicationReport report = null;
+            try {
+                ModuleConfig config = context.modules().requiredConfig(module.name());
+                if (new MaintenanceFiles(module).window().on()) {
+                    tolerated = Deadline.after(GRACE);
+                }
+                images = images(config);
+                report =
+                        ApplicationReport.parse(
+                                QueryScript.run(
+                                        module,
+                                        Scripts.environment(module, config.user()),
+                                        SCRIPT));
+                tolerated = Deadline.after(GRACE);
+                if (!report.stops()) {
+                    String node = context.cluster().required().ownNode();
+                    problems =
+                            new ReportProblems(
+                                            module.name(), node, config.replication().localPaths())
+                                    .of(report);
+                }
+            } catch (IOException | CommandFailed e) {
+                if (tolerated.hasPassed()) {
+                    problems =
+                            List.of(
+                                    ProblemCode.CHECK_FAILED
+                                            .here()
+                                            .in(module.name())
+                                            .about(SUBJECT)
+                                            .with("error", String.valueOf(e.getMessage())));
+                }
+            }
+            latest = new WorkloadState(true, report, images);
+            stale = Deadline.after(RECENT);
+            if (!problems.equals(before)) {
+                board.refreshSoon();
+            }
+            return report != null;
+        }
+    }
+
+    private static List<WorkloadState.ImageSpace> images(ModuleConfig config) throws IOException {
+        MountTable mounts = MountTable.read();
+        return config.images().stream()
+                .map(ReplicatedDirectory::directory)
+                .filter(directory -> mounts.image(Path.of(directory)) != null)
+                .map(File::new)
+                .map(
+                        top ->
+                                new WorkloadState.ImageSpace(
+                                        top.getPath(), top.getTotalSpace(), top.getUsableSpace()))
+                .toList();
+    }
+}
