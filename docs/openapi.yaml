@@ -4054,6 +4054,11 @@ paths:
                   type: string
                   default: latest
                   description: A backup that backup list shows
+                only:
+                  type: array
+                  items:
+                    type: string
+                  description: With --to, restore only this file or directory, also from inside an image; can be repeated
                 dryRun:
                   type: boolean
                   description: Check only, and change nothing
@@ -4498,7 +4503,7 @@ paths:
                   type: array
                   items:
                     type: string
-                  description: With --to, restore only this file or directory; can be repeated
+                  description: With --to, restore only this file or directory, also from inside an image; can be repeated
                 dryRun:
                   type: boolean
                   description: Check only, and change nothing
@@ -4915,7 +4920,7 @@ paths:
                   description: The systemd services of the application; without --directory, init proposes their directories and ports
                 ports:
                   type: string
-                  description: 'For mirror.safe: the TCP ports to check, each as PORT or ADDRESS:PORT, or none'
+                  description: The TCP ports to check, or none; for mirror.safe, each as PORT or ADDRESS:PORT
                 url:
                   type: string
                   description: A page of the application, which the module and its drills then request
@@ -5006,6 +5011,11 @@ paths:
       x-operation: init questions
       x-command: safekit init questions
       parameters:
+      - name: module
+        in: query
+        description: The name of the new module
+        schema:
+          type: string
       - name: template
         in: query
         schema:
@@ -5060,6 +5070,9 @@ paths:
             schema:
               type: object
               properties:
+                module:
+                  type: string
+                  description: The name of the new module
                 template:
                   type: string
                   default: mirror.safe
@@ -5160,7 +5173,7 @@ paths:
           type: string
       - name: ports
         in: query
-        description: 'For mirror.safe: the TCP ports to check, each as PORT or ADDRESS:PORT, or none'
+        description: The TCP ports to check, or none; for mirror.safe, each as PORT or ADDRESS:PORT
         schema:
           type: string
       - name: url
@@ -11873,9 +11886,14 @@ components:
           type: array
           items:
             type: string
+        plan:
+          type: array
+          items:
+            type: string
       required:
       - errors
       - unanswered
+      - plan
     InstalledModule:
       type: object
       properties:

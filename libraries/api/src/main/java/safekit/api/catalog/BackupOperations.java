@@ -2,6 +2,7 @@ package safekit.api.catalog;
 
 import static safekit.api.Common.MODULE;
 
+import java.util.List;
 import safekit.api.Common;
 import safekit.api.Done;
 import safekit.api.Operation;
@@ -56,6 +57,11 @@ public final class BackupOperations {
                     .asOption("--to", "directory")
                     .described(
                             "restore into this new or empty directory, and leave the module alone");
+    public static final Parameter<List<String>> ONLY =
+            Parameter.list("only")
+                    .asOption("--only", "PATH...")
+                    .described(
+                            "with --to, restore only this file or directory, also from inside an image; can be repeated");
     public static final Parameter<String> WORK =
             Parameter.path("work")
                     .asOption("--work", "directory")
@@ -125,7 +131,7 @@ public final class BackupOperations {
                     .summary("restore a backup into its module or into a directory")
                     .description(
                             "Without --to it asks first, interrupts the application, and keeps the data that it replaces.")
-                    .with(BACKUP, MODULE, TARGET, WORK, Common.DRY_RUN_OPTION, YES)
+                    .with(BACKUP, MODULE, TARGET, ONLY, WORK, Common.DRY_RUN_OPTION, YES)
                     .is(Trait.THIS_NODE_ONLY)
                     .example(
                             "safekit backup restore -m db --to /srv/old",

@@ -86,10 +86,10 @@ public final class ReplicaOperations {
                     .asOption("--before", "time")
                     .required()
                     .described("a time in one of the forms of replica restore --at");
-    public static final Parameter<List<String>> ONLY =
-            Parameter.list("only")
-                    .asOption("--only", "PATH...")
-                    .described("with --to, restore only this file or directory; can be repeated");
+
+    /** The receiver of an export reads several archives in a row, as files from images need. */
+    public static final Parameter<Boolean> FROM_IMAGES = Parameter.flag("images");
+
     public static final Parameter<Boolean> PLANNED =
             Parameter.flag("planned")
                     .asOption("--planned")
@@ -166,7 +166,7 @@ public final class ReplicaOperations {
                             AT,
                             POINT,
                             BackupOperations.TARGET,
-                            ONLY,
+                            BackupOperations.ONLY,
                             BackupOperations.WORK.described(
                                     "where to download the files; by default beside the first replicated directory"),
                             Common.DRY_RUN_OPTION,
@@ -246,7 +246,7 @@ public final class ReplicaOperations {
     public static final Operation<ArchivePiece> EXPORT =
             SUBJECT.stream("replica export", Role.ADMIN, ArchivePiece.class)
                     .summary("send a recovery point as a tar archive")
-                    .with(MODULE, POINT, ONLY)
+                    .with(MODULE, POINT, BackupOperations.ONLY, FROM_IMAGES)
                     .is(Trait.PEER)
                     .add();
 

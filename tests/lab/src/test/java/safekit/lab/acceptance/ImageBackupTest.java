@@ -7,12 +7,16 @@ import static safekit.lab.acceptance.WithArbiter.awaitStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
 
 /** Backups of a module with a sparse image of 200 MiB. */
@@ -58,7 +62,8 @@ class ImageBackupTest extends WithBackups {
                 Files.readString(
                         Path.of(System.getProperty("repository.root"), "docs/manual/backups.md"));
         String commands =
-                manual.replaceFirst("(?s).*### Single files of an image.*?```sh\n(.*?)```.*", "$1")
+                manual.replaceFirst(
+                                "(?s).*### Copying the files of an image.*?```sh\n(.*?)```.*", "$1")
                         .replace("-m share", "-m notes")
                         .replace("/srv/share", node2.replicated().toString())
                         .replace("/backup/share.tar", "$PWD/share.tar");
@@ -68,6 +73,45 @@ class ImageBackupTest extends WithBackups {
         sh(node2, "PATH=$PWD/safekit:$PATH\n" + commands);
         assertThat(sh(node2, "tar -xOf share.tar ./new | sort -n")).isEqualTo(sh(node2, "seq 50"));
         assertThat(sh(node2, "ls /var/tmp")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("restics")
+    void single_files_come_out_of_the_image(Path restic) {
+        use(restic);
+        sh(
+                node1,
+                """
+                rm -rf old replicated/tree replicated/links; mkdir replicated/tree replicated/links
+                echo saved >'replicated/tree/a [b]'; chown 7:8 replicated/tree/*
+                ln -s $PWD/replicated/tree replicated/links/inside; ln -s /etc/passwd replicated/links/outside
+                sync replicated/tree/* replicated/tree replicated/links""");
+        backUp();
+        String data = node1.replicated().toString();
+
+        restoreOnly(data + "/links/inside/a [b]", data + "/tree").orThrow();
+        assertThat(
+                        sh(
+                                node1,
+                                "cd old%s; cat links/inside/* tree/*; stat -c %%u:%%g tree/*; ls"
+                                        .formatted(data)))
+                .isEqualTo("saved\nsaved\n7:8\nlinks\ntree\n");
+        restoreOnly(data + "/safekit-image.ext4").orThrow();
+        assertThat(sh(node1, "ls old" + data)).isEqualTo("safekit-image.ext4\n");
+
+        for (String missing : List.of(data + "/links/outside", data + "/none", "/etc/passwd")) {
+            assertThat(restoreOnly(missing).err()).contains("has no file " + missing);
+            assertThat(sh(node1, "find old ! -type d")).isEmpty();
+        }
+        assertThat(sh(node1, "losetup --list")).doesNotContain("/old/");
+        assertThat(node1.attempt("backup", "restore", "--yes", "--only", data).exit()).isEqualTo(1);
+    }
+
+    private Outcome restoreOnly(String... paths) {
+        sh(node1, "rm -rf old");
+        var words = new ArrayList<>(List.of("backup", "restore", "--to", "old"));
+        Stream.of(paths).forEach(each -> words.addAll(List.of("--only", each)));
+        return node1.attempt(words.toArray(String[]::new));
     }
 
     @Test

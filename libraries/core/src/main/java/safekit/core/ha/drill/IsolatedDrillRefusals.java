@@ -23,9 +23,6 @@ public final class IsolatedDrillRefusals {
         if (user == null) {
             return Optional.of(phrase("isolated.refused.scripts"));
         }
-        if (sets(user, "SELF_CONTAINED", "yes")) {
-            return Optional.empty();
-        }
 
         if (user.isSelfContained()) {
             return Optional.empty();

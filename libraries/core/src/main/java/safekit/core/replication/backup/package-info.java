@@ -1,4 +1,7 @@
-/** The settings of scheduled backups, when one is due, and what status reports about them. */
+/**
+ * The settings of scheduled backups, when one is due, what status reports, and where a file is in
+ * one.
+ */
 @NullMarked
 package safekit.core.replication.backup;
 

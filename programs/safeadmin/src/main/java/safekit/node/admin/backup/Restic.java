@@ -2,6 +2,7 @@ package safekit.node.admin.backup;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,14 +20,17 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.backup.BackupList;
 import safekit.core.base.BucketUrl;
+import safekit.core.config.module.replication.Image;
 import safekit.core.replication.backup.BackupOrder;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
 import safekit.core.replication.backup.DataSize;
+import safekit.core.replication.backup.FileSelection;
 import safekit.linux.file.FileTree;
 import safekit.linux.process.Program;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.admin.restore.Programs;
+import safekit.node.admin.restore.SingleFiles;
 import safekit.node.bucket.BucketAccess;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
@@ -175,12 +179,7 @@ final class Restic {
         boolean sparse = restoresHoles();
         long free = target.toFile().getUsableSpace();
         long needed = sparse ? backup.number(Snapshot.ALLOCATED) : apparentSize(backup);
-        var tooLarge =
-                new CommandFailed(
-                                Code.TOO_LARGE,
-                                "the backup would fill the volume of %s, which has %d MiB free"
-                                        .formatted(called, free >> 20))
-                        .advise("choose another volume with --work or --to");
+        CommandFailed tooLarge = tooLarge(called, free);
         if (!DataSize.fits(needed, free)) {
             throw tooLarge.because(
                     sparse
@@ -188,20 +187,80 @@ final class Restic {
                             : "it needs %d MiB, including any holes in sparse files, which restic keeps only since version 0.15"
                                     .formatted(needed >> 20));
         }
+        run(
+                Programs.UNLIMITED,
+                restoreArguments(backup, target, sparse),
+                sparse ? spaceWatch(target, called) : () -> true);
+    }
+
+    /** The same for some of its files. */
+    void restore(Snapshot backup, FileSelection only, Path target, Path called)
+            throws IOException, CommandFailed {
+        Program.Watch<CommandFailed> space = spaceWatch(target, called);
+        if (!only.plain().isEmpty()) {
+            List<String> arguments = restoreArguments(backup, target, restoresHoles());
+            only.plain()
+                    .forEach(
+                            each ->
+                                    arguments.add(
+                                            "--include="
+                                                    + each.replaceAll("[\\\\*?\\[]", "\\\\$0")));
+            run(Programs.UNLIMITED, arguments, space);
+        }
+        for (String each : only.plain()) {
+            if (Files.notExists(Path.of(target.toString(), each), LinkOption.NOFOLLOW_LINKS)) {
+                throw SingleFiles.missing("backup", each);
+            }
+        }
+        var inTarget = new Programs(target, programs.environment(), programs.reporter());
+        for (var command : SingleFiles.commands(module.home(), "restore", backup.id(), only)) {
+            programs.reporter().step("Downloading the image that has these files");
+            inTarget.run("reading the image", Programs.UNLIMITED, command, space);
+        }
+    }
+
+    /** Before the directory had an image, its users could give a file that name. */
+    boolean hasImage(Snapshot backup, String directory) throws IOException, CommandFailed {
+        String image = directory + "/" + Image.FILE;
+        String nodes =
+                run(Programs.UNLIMITED, "ls", "--json", "--no-lock", backup.id(), image).text();
+        for (String line : nodes.lines().toList()) {
+            var node = Json.readObject(line);
+            if (image.equals(node.get("path"))
+                    && "file".equals(node.get("type"))
+                    && node.get("uid") instanceof Number owner
+                    && owner.longValue() == 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static List<String> restoreArguments(Snapshot backup, Path target, boolean sparse) {
         var arguments = new ArrayList<>(List.of("restore", backup.id(), "--verify", "--no-lock"));
         arguments.add("--target=" + target);
         if (sparse) {
             arguments.add("--sparse");
         }
-        run(
-                Programs.UNLIMITED,
-                arguments,
-                () -> {
-                    if (sparse && target.toFile().getUsableSpace() < DataSize.reserve(free)) {
-                        throw tooLarge;
-                    }
-                    return true;
-                });
+        return arguments;
+    }
+
+    private static Program.Watch<CommandFailed> spaceWatch(Path target, Path called) {
+        long free = target.toFile().getUsableSpace();
+        return () -> {
+            if (target.toFile().getUsableSpace() < DataSize.reserve(free)) {
+                throw tooLarge(called, free);
+            }
+            return true;
+        };
+    }
+
+    private static CommandFailed tooLarge(Path called, long free) {
+        return new CommandFailed(
+                        Code.TOO_LARGE,
+                        "the backup would fill the volume of %s, which has %d MiB free"
+                                .formatted(called, free >> 20))
+                .advise("choose another volume with --work or --to");
     }
 
     private long apparentSize(Snapshot backup) throws IOException, CommandFailed {

@@ -8,8 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.BackupOperations;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.replication.backup.FileSelection;
 import safekit.linux.file.PinnedPath;
 import safekit.linux.mount.MountCalls;
 import safekit.linux.mount.MountOptions;
@@ -18,11 +21,13 @@ import safekit.node.admin.restore.Programs;
 import safekit.node.admin.restore.Restore;
 import safekit.node.admin.restore.RestoreFiles;
 import safekit.node.admin.restore.RestoreSource;
+import safekit.node.admin.restore.SingleFiles;
 import safekit.node.admin.restore.WorkDirectory;
 
 /** {@code backup restore} and {@code backup drill}. */
 record RestoreHandlers(Restore restores, BackupStore store) {
-    private record Backup(Restic restic, Snapshot snapshot) implements RestoreSource {
+    private record Backup(Restic restic, Snapshot snapshot, @Nullable FileSelection only)
+            implements RestoreSource {
         @Override
         public String kind() {
             return "backup";
@@ -40,7 +45,11 @@ record RestoreHandlers(Restore restores, BackupStore store) {
 
         @Override
         public void download(Path target, Path called) throws IOException, CommandFailed {
-            restic.restore(snapshot, target, called);
+            if (only == null) {
+                restic.restore(snapshot, target, called);
+            } else {
+                restic.restore(snapshot, only, target, called);
+            }
         }
     }
 
@@ -51,7 +60,15 @@ record RestoreHandlers(Restore restores, BackupStore store) {
                         store.required(call.module()),
                         store.progress(call.module()),
                         call);
-        return new Backup(restic, restic.find(call.get(BackupOperations.BACKUP).strip()));
+        Snapshot snapshot = restic.find(call.get(BackupOperations.BACKUP).strip());
+        if (call.operation().equals(BackupOperations.DRILL) || !call.has(BackupOperations.ONLY)) {
+            return new Backup(restic, snapshot, null);
+        }
+        ModuleConfig config = restores.mirrors().context().modules().active(call.module());
+        return new Backup(
+                restic,
+                snapshot,
+                SingleFiles.select(call, config, each -> restic.hasImage(snapshot, each)));
     }
 
     void restore(Call call) throws IOException, CommandFailed {

@@ -6,16 +6,19 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.Progress;
@@ -23,20 +26,28 @@ import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.ReplicaOperations;
 import safekit.api.config.ArchivePiece;
 import safekit.api.replica.ReplicaStore;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleReader;
+import safekit.core.config.xml.XmlBytes;
+import safekit.core.replication.backup.FileSelection;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.PeriodicTask;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.file.FileTree;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.process.OomProtection;
+import safekit.node.admin.config.archive.ModuleArchive;
 import safekit.node.admin.platform.link.NodeSession;
 import safekit.node.admin.platform.module.OptionalFiles;
+import safekit.node.admin.platform.module.Requirements;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.replica.store.PointStore;
 import safekit.node.admin.replica.store.StoreVolume;
 import safekit.node.admin.restore.Programs;
 import safekit.node.admin.restore.Restore;
 import safekit.node.admin.restore.RestoreSource;
+import safekit.node.admin.restore.SingleFiles;
 
 /**
  * {@code replica restore}: a recovery point travels as a tar archive through the link between the
@@ -75,7 +86,7 @@ record PointTransfer(Nodes nodes, Replicas replicas, Restore restores) {
     void restore(Call call) throws IOException, CommandFailed {
         ReplicaPlan plan = replicas.required(call.module());
         if (!call.has(BackupOperations.TARGET)) {
-            CommandFailed.require(!call.has(ReplicaOperations.ONLY), "--only needs --to");
+            CommandFailed.require(!call.has(BackupOperations.ONLY), "--only needs --to");
             replicas.requireNotPromoted(plan.module());
             CommandFailed.require(
                     !plan.node().equals(nodes.own()),
@@ -97,10 +108,11 @@ record PointTransfer(Nodes nodes, Replicas replicas, Restore restores) {
                 ReplicaOperations.EXPORT
                         .forModule(call.module())
                         .with(ReplicaOperations.POINT, point.time)
-                        .with(ReplicaOperations.ONLY, call.find(ReplicaOperations.ONLY));
+                        .with(BackupOperations.ONLY, call.find(BackupOperations.ONLY))
+                        .with(ReplicaOperations.FROM_IMAGES, true);
         var errors = new StringBuilder();
         var received = new AtomicLong();
-        try (var tar = Tar.start(target, List.of("-xpf", "-"));
+        try (var tar = Tar.start(target, tar(List.of("--ignore-zeros", "-xpf", "-")));
                 NodeSession session = nodes.context().client().sessions(call).open(point.node)) {
             OutputStream input = tar.process.getOutputStream();
             try (var watch =
@@ -157,55 +169,87 @@ record PointTransfer(Nodes nodes, Replicas replicas, Restore restores) {
     void export(Call call, Consumer<ArchivePiece> pieces) throws IOException, CommandFailed {
         PointStore store = StoreVolume.of(replicas.required(call.module())).open();
         try (PointStore.Pin pin = store.pin(PointChoice.in(store, call))) {
-            var arguments =
-                    new ArrayList<>(
-                            List.of(
-                                    "--format=posix",
-                                    "--sparse",
-                                    "--no-unquote",
-                                    "-cf",
-                                    "-",
-                                    "--"));
-            arguments.addAll(members(pin.tree(), call));
-            try (var tar = Tar.start(pin.tree(), arguments)) {
-                InputStream output = tar.process.getInputStream();
-                for (byte[] piece = output.readNBytes(PIECE_BYTES);
-                        piece.length > 0;
-                        piece = output.readNBytes(PIECE_BYTES)) {
-                    if (call.isAbandoned()) {
-                        throw new CommandFailed(Code.CANCELLED, "the download was cancelled");
+            for (List<String> command : archivers(pin.tree(), call)) {
+                try (var tar = Tar.start(pin.tree(), command)) {
+                    InputStream output = tar.process.getInputStream();
+                    for (byte[] piece = output.readNBytes(PIECE_BYTES);
+                            piece.length > 0;
+                            piece = output.readNBytes(PIECE_BYTES)) {
+                        if (call.isAbandoned()) {
+                            throw new CommandFailed(Code.CANCELLED, "the download was cancelled");
+                        }
+                        pieces.accept(new ArchivePiece(0, piece));
                     }
-                    pieces.accept(new ArchivePiece(0, piece));
+                    tar.awaitSuccess();
                 }
-                tar.awaitSuccess();
             }
         }
     }
 
-    private static List<String> members(Path tree, Call call) throws IOException, CommandFailed {
+    /** The commands that write the requested files as archives. */
+    private List<List<String>> archivers(Path tree, Call call) throws IOException, CommandFailed {
+        if (!call.has(BackupOperations.ONLY)) {
+            return List.of(archiver(tree, OptionalFiles.list(tree, "*")));
+        }
+        FileSelection selection =
+                SingleFiles.select(
+                        call,
+                        call.has(ReplicaOperations.FROM_IMAGES) ? config(tree, call) : null,
+                        directory -> holdsImage(Path.of(tree.toString(), directory)));
         var members = new ArrayList<Path>();
-        for (String name :
-                call.has(ReplicaOperations.ONLY)
-                        ? call.get(ReplicaOperations.ONLY)
-                        : List.<String>of()) {
-            Path path = Path.of(tree.toString(), Path.of("/", name).normalize().toString());
+        for (String name : selection.plain()) {
+            Path path = Path.of(tree.toString(), name);
             if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)
                     || !FileTree.parent(path).toRealPath().startsWith(tree)) {
-                throw new CommandFailed(Code.NOT_FOUND, "the recovery point has no file " + name)
-                        .advise("give its full path. An image is restored as a whole");
+                throw SingleFiles.missing("recovery point", name);
             }
             members.add(path);
         }
-        return (members.isEmpty() ? OptionalFiles.list(tree, "*") : members)
-                .stream().map(each -> tree.relativize(each).toString()).toList();
+        var commands =
+                new ArrayList<>(
+                        SingleFiles.commands(
+                                nodes.context().home(), "archive", tree.toString(), selection));
+        if (!members.isEmpty()) {
+            commands.add(archiver(tree, members));
+        }
+        return commands;
+    }
+
+    /** The configuration that the module had at this point. */
+    private static @Nullable ModuleConfig config(Path tree, Call call)
+            throws IOException, CommandFailed {
+        byte[] xml =
+                ModuleArchive.file(
+                        PointStore.archiveIn(tree, call.module()), Path.of("conf/userconfig.xml"));
+        String text = xml == null ? null : XmlBytes.decode("userconfig.xml", xml).value();
+        return text == null ? null : ModuleReader.read("", text, Map.of()).value();
+    }
+
+    private static boolean holdsImage(Path directory) throws IOException {
+        try (PinnedPath pinned = PinnedPath.open(directory)) {
+            return Requirements.holdsImage(pinned);
+        } catch (NoSuchFileException _) {
+            return false;
+        }
+    }
+
+    private static List<String> archiver(Path tree, List<Path> members) {
+        var arguments =
+                new ArrayList<>(
+                        List.of("--format=posix", "--sparse", "--no-unquote", "-cf", "-", "--"));
+        members.forEach(each -> arguments.add(tree.relativize(each).toString()));
+        return tar(arguments);
+    }
+
+    private static List<String> tar(List<String> arguments) {
+        return Stream.concat(TAR.stream(), arguments.stream()).toList();
     }
 
     /**
      * @param errors the beginning of its error output
      */
     private record Tar(Process process, Future<String> errors) implements AutoCloseable {
-        static Tar start(Path directory, List<String> arguments) throws IOException {
-            List<String> command = Stream.concat(TAR.stream(), arguments.stream()).toList();
+        static Tar start(Path directory, List<String> command) throws IOException {
             Process process =
                     new ProcessBuilder(OomProtection.unprotected(command))
                             .directory(directory.toFile())

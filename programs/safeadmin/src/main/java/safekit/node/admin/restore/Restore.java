@@ -57,6 +57,7 @@ public final class Restore {
             toDirectory(source, call);
             return;
         }
+        CommandFailed.require(!call.has(BackupOperations.ONLY), "--only needs --to");
         boolean runs = requirePrimaryOrStopped(call);
         try (PinnedPath parent = files(call).workParent()) {
             planOrRestore(source, parent, runs, call);

@@ -1,0 +1,77 @@
+package safekit.node.admin.restore;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.BackupOperations;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.replication.backup.FileSelection;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.home.Home;
+
+/** What the restores of backups and of recovery points share for {@code --only}. */
+public final class SingleFiles {
+    private SingleFiles() {}
+
+    /** Tells whether the saved files have an image in a directory that is configured with one. */
+    public interface SavedImages {
+        boolean has(String directory) throws IOException, CommandFailed;
+    }
+
+    /**
+     * @param config null if no path may come from inside an image
+     */
+    public static FileSelection select(Call call, @Nullable ModuleConfig config, SavedImages saved)
+            throws IOException, CommandFailed {
+        var directories = new ArrayList<String>();
+        var images = new ArrayList<String>();
+        for (ReplicatedDirectory each :
+                config == null ? List.<ReplicatedDirectory>of() : config.directories()) {
+            directories.add(each.directory());
+            if (each.hasImage() && saved.has(each.directory())) {
+                images.add(each.directory());
+            }
+        }
+        var selection =
+                FileSelection.of(
+                        call.get(BackupOperations.ONLY).stream()
+                                .map(each -> Path.of("/", each).normalize().toString())
+                                .toList(),
+                        directories,
+                        images,
+                        config != null && config.isSelfContained());
+        Optional<String> nested = selection.nested();
+        if (nested.isPresent()) {
+            throw CommandFailed.invalid(
+                    "%s is inside another path of --only: restore it separately"
+                            .formatted(nested.get()));
+        }
+        return selection;
+    }
+
+    /** The commands of the script {@code image-files}, one for each image. */
+    public static List<List<String>> commands(
+            Home home, String action, String source, FileSelection selection) {
+        var commands = new ArrayList<List<String>>();
+        String script = home.bin().resolve("image-files").toString();
+        for (var image : selection.inImages().entrySet()) {
+            var command = new ArrayList<>(List.of(script, action, source, image.getKey()));
+            image.getValue()
+                    .forEach(
+                            each -> command.addAll(List.of(each.name(), each.root(), each.path())));
+            commands.add(command);
+        }
+        return commands;
+    }
+
+    public static CommandFailed missing(String kind, String path) {
+        return new CommandFailed(Code.NOT_FOUND, "the %s has no file %s".formatted(kind, path))
+                .advise("give its full path");
+    }
+}
