@@ -191,6 +191,9 @@ public final class InitOperations {
                     .example(
                             "safekit init -m metrics --ip 10.1.0.127 --services influxdb --start --yes",
                             "protect a running service with the directories and ports that it uses")
+                    .example(
+                            "safekit init server.safe -m crm --ip 10.1.0.128 --start",
+                            "protect this whole server; docker.safe does that for a Docker engine")
                     .add();
 
     public static final Operation<InitQuestions> QUESTIONS =

@@ -29,6 +29,9 @@ record MonitoringQuestions(InitAnswers answers) {
     static final String URL = "url";
     static final String DRILL = "drill";
 
+    /** The parameter that names another machine as the source of an import. */
+    private static final String FROM = "FROM";
+
     private static final String DAILY_DRILL = "<drill schedule=\"03:30\"/>";
 
     List<Question> questions() {
@@ -111,6 +114,11 @@ record MonitoringQuestions(InitAnswers answers) {
         return answers.template().source().declaration().declares(TemplateParameter.PORTS);
     }
 
+    private boolean copiesServer() {
+        return answers.template().imports()
+                && answers.template().source().declaration().declares(FROM);
+    }
+
     /** Empty if no URL was given. */
     String httpChecker() throws CommandFailed {
         if (answers.text(URL).strip().matches("(?i)|none")) {
@@ -122,6 +130,11 @@ record MonitoringQuestions(InitAnswers answers) {
         if (checker == null) {
             throw CommandFailed.invalid("--url needs " + HttpUrl.EXPECTED);
         }
+        if (copiesServer() && !checker.contains("%VIRTUAL_IP%")) {
+            throw CommandFailed.invalid(
+                            "--url cannot be a loopback address, because the server has a network of its own")
+                    .advise("give the URL at which clients reach it");
+        }
         return FilledTemplate.has(answers.xml(), "VIRTUAL_IP")
                 ? checker
                 : checker.replace("%VIRTUAL_IP%", "localhost");
@@ -131,7 +144,7 @@ record MonitoringQuestions(InitAnswers answers) {
      * Requests the page while the application still runs here, to see whether it can be checked.
      */
     List<String> urlWarnings() throws CommandFailed {
-        boolean runsHere = answers.template().values().value("FROM").isEmpty();
+        boolean runsHere = !copiesServer() || answers.template().values().value(FROM).isEmpty();
         HttpTarget page =
                 httpChecker().isEmpty() || !runsHere ? null : UrlCheck.trial(answers.text(URL));
         Probe.Answer answer = page == null ? Probe.UP : new HttpProbe(page).result();
