@@ -5255,6 +5255,109 @@ paths:
                 $ref: '#/components/schemas/InitVerdict'
         default:
           $ref: '#/components/responses/Problem'
+    post:
+      operationId: postInitVerify
+      tags:
+      - modules
+      summary: Check answers for init on all nodes, without changing anything
+      description: The exit code is 1 if an answer does not fit or is missing.
+      x-role: Admin
+      x-operation: init verify
+      x-command: safekit init verify
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                module:
+                  type: string
+                  description: The name of the new module
+                template:
+                  type: string
+                  default: mirror.safe
+                node:
+                  type: string
+                  description: 'Without a cluster: the server that has run cluster invite'
+                code:
+                  type: string
+                  description: The code that this server shows
+                peer:
+                  type: string
+                  description: The other node of a mirror, in a cluster of more than two
+                arbiter:
+                  type: string
+                  description: A third node or s3://BUCKET/PREFIX, which protects the mirror from split brain; by default none
+                ip:
+                  type: string
+                  description: The virtual IP address, which must be unused; ADDRESS%INTERFACE if it is outside the subnets of the nodes
+                directory:
+                  type: array
+                  items:
+                    type: string
+                  description: A directory to replicate; can be repeated
+                services:
+                  type: string
+                  description: The systemd services of the application; without --directory, init proposes their directories and ports
+                ports:
+                  type: string
+                  description: The TCP ports to check, or none; for mirror.safe, each as PORT or ADDRESS:PORT
+                url:
+                  type: string
+                  description: A page of the application, which the module and its drills then request
+                drill:
+                  type: string
+                  description: 'Yes: run an isolated drill every night at 03:30; by default no'
+                prepare:
+                  type: string
+                  description: 'Yes: use the templates of the services, copy missing files and accounts, and run jobs only on the primary; by default yes, unless --directory is given'
+                set:
+                  type: array
+                  items:
+                    type: string
+                  description: A parameter of the template, as init questions lists them; can be repeated
+                password:
+                  type: string
+                  format: password
+                  description: For the application's new user; - prompts for it, or reads it from standard input
+                image:
+                  type: string
+                  description: Store each directory in an image of this size, such as 20G, which is much faster for small files
+                commit:
+                  type: string
+                  description: 'Write: every change waits for the secondary; sync: only fsync does, which is faster, but a failover can lose unsynced changes. By default the template''s mode'
+                source:
+                  type: string
+                  description: The node whose data is kept; by default this one, unless only the other has files
+                endpoint:
+                  type: string
+                  description: The server of a bucket that is not in Amazon S3
+                region:
+                  type: string
+                  description: The region of the bucket; by default us-east-1
+                proxy:
+                  type: string
+                  description: An HTTP proxy for the bucket, or none
+                access-key:
+                  type: string
+                  format: password
+                  description: The access key ID for the bucket
+                secret-key:
+                  type: string
+                  format: password
+                  description: The secret access key for the bucket
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/InitVerdict'
+        default:
+          $ref: '#/components/responses/Problem'
   /modules:
     post:
       operationId: postModules
@@ -10492,6 +10595,8 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ApplicationLogsLog'
+        unmounted:
+          type: string
       required:
       - logs
     ApplicationLogsLog:
@@ -11873,8 +11978,11 @@ components:
             $ref: '#/components/schemas/Question'
         betterTemplate:
           type: string
+        imports:
+          type: boolean
       required:
       - questions
+      - imports
     InitVerdict:
       type: object
       properties:

@@ -1,8 +1,10 @@
 import type { Page } from '@playwright/test';
-import { expect, openConsole, openLab, review, test } from './support';
+import { expect, openConsole, openLab, review, test, TRANSITION } from './support';
 import { ModuleForm } from './support/form';
+import { addImportingTemplate } from './support/importing';
 import { load } from './support/load';
 import { newModule } from './support/modules';
+import { confirm } from './support/monitoring';
 import { ModuleWizard } from './support/wizard';
 
 const lab = openLab('cluster');
@@ -136,4 +138,80 @@ test('a farm has rules, and broken XML has no form', async ({ page }) => {
   await expect(form.panel(PROCESSES)).toBeVisible();
   await expect(form.panel(VIPS)).toHaveCount(0);
   await review(page, 'form-light');
+});
+
+test('an import shows its plan and its progress, and can be cancelled', async ({ page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const dialog = page.getByRole('dialog');
+  await addImportingTemplate(lab);
+  await openConsole(page, node1, '/configuration/modules');
+  await page.getByRole('tab', { name: 'New module' }).click();
+  await expect(button('Set up Whole server')).toBeVisible();
+  await review(page, 'import-catalog');
+  await button('Set up Tiny server').click();
+  await dialog.getByLabel('Name of the new module').fill('mail');
+  await expect(dialog.getByLabel('Directory for the image')).toHaveValue(/mail-image$/);
+  await expect(dialog.getByLabel('URL of a page to check')).toBeVisible();
+  await dialog.getByLabel('Server to copy').fill('nfs');
+  await dialog.getByLabel('Virtual IP address').fill(lab.virtualIp());
+  await button('Show the plan').click();
+  await expect(dialog).toContainText('An NFS server cannot move.');
+  await review(page, 'import-refused');
+
+  await dialog.getByLabel('Server to copy').clear();
+  await dialog.getByLabel('Server to copy').pressSequentially('old', { delay: 700 });
+  await page.keyboard.press('Tab');
+  await button('Show the plan').click();
+  await expect(dialog).toContainText('Copy 12 GiB from old.');
+  expect(await node1.sh('grep . $SAFE/sources | sort -u | xargs')).toBe('nfs old');
+  await review(page, 'import-plan');
+  await button('Create the module and copy').click();
+  await expect(dialog).toContainText('Copied 40%', { timeout: TRANSITION });
+  await review(page, 'import-progress');
+  await button('Cancel the copy').click();
+  await button('Back to the form').click({ timeout: TRANSITION });
+
+  await node1.sh('touch $SAFE/copied');
+  await button('Show the plan').click();
+  await button('Create the module and copy').click();
+  await button('Start mail for the first time').click({ timeout: TRANSITION });
+  await expect(dialog).toContainText('This start stops the imported source');
+  await review(page, 'import-handover');
+  await confirm(page, 'Start with node1 as primary');
+  await expect
+    .poll(() => node1.safekit('state', '-m', 'mail'), { timeout: TRANSITION })
+    .toMatch(/PRIM.*\bReady/);
+});
+
+test('the module page shows what a server reports, and its journal', async ({ page }) => {
+  const image = `${lab.safe.replace(/[^/]*$/, '')}mail-image`;
+  const row = (name: string) => page.getByRole('row', { name });
+  await openConsole(page, node2, '/monitoring/modules/mail/nodes/node1/services');
+  await expect(page.getByText('does not report its state')).toBeVisible();
+  await node1.write(`${image}/journal`, 'postfix: fatal: no such user');
+  await node1.write(
+    `${image}/report`,
+    [
+      'system|degraded',
+      'unit|logrotate.service|failed|Rotate <b>log</b> files',
+      'port|25|postfix.service',
+      'container|shop-web-1|running|healthy|registry.example.com/shop/web:2.4|shop',
+      'container|shop-db-1|running|unhealthy|postgres:16|shop',
+      'container|once|exited||busybox|',
+      'unreplicated|/srv/uploads|shop-web-1',
+    ].join('\n'),
+  );
+  await expect(row('logrotate.service')).toContainText('Rotate <b>log</b> files', {
+    timeout: TRANSITION,
+  });
+  await expect(row('shop-db-1')).toContainText(/unhealthy.*postgres:16.*shop/);
+  await expect(page.getByText(/\d.* free of \d/)).toBeVisible();
+  await review(page, 'module-workload');
+  await page.getByRole('link', { name: 'Application log' }).click();
+  await expect(page.getByText('no such user')).toBeVisible();
+  await load(page, page.url().replace('/node1/', '/node2/'));
+  await expect(page.getByText('is not mounted on node2')).toBeVisible();
+  await load(page, page.url().replace(/\/en\/.*/, '/fr/monitoring'));
+  await expect(page.getByText(/unité logrotate.service a échoué/i)).toBeVisible();
+  await review(page, 'monitoring-workload');
 });

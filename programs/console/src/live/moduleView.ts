@@ -47,6 +47,7 @@ export interface ModuleView {
   isUnderRepair: boolean;
   /** Restarts do not bring the application back, and the module keeps trying. */
   keepsFailing?: boolean;
+  hasOnlyInnerProblems?: boolean;
   /** Where the application has data that a switchover would leave behind. */
   unreplicated?: string[];
   /** A start script has failed, so the application may not be running. */
@@ -102,6 +103,7 @@ export function moduleView(
     each.isReachable ? !each.report?.state || reported(each.report) === each.state : !each.report,
   );
   const matter = status.matters.find((each) => each.module === module && !each.expected);
+  const open = status.matters.filter((each) => each.module === module && each.level !== 'well');
   return {
     module,
     mode,
@@ -126,10 +128,15 @@ export function moduleView(
           (each.code === 'DATA_NOT_REPLICATED' || each.code === 'STANDBY_DIFFERS'),
       )
       .map((each) => each.item),
+    hasOnlyInnerProblems:
+      open.length > 0 && open.every(({ code }) => INNER_PROBLEMS.includes(code)),
     hasFailedStart: failedStarts(module, status).length > 0,
     staleSince: live.staleSince,
   };
 }
+
+/** These move with a server or engine, and do not affect a failover. */
+const INNER_PROBLEMS = ['UNIT_FAILED', 'CONTAINER_FAILING'];
 
 function siteModule(module: string): string {
   return `${module}-replica`;

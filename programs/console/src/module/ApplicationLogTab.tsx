@@ -49,13 +49,23 @@ export function ApplicationLogTab() {
         </Button>
       </div>
       <FromNode node={node} query={query}>
-        {({ logs }) =>
-          logs.length === 0 ? (
-            <p>{t('application.none')}</p>
-          ) : (
-            logs.map((log) => <Log key={log.source} {...log} />)
-          )
-        }
+        {({ logs, unmounted }) => (
+          <>
+            {unmounted ? (
+              <Alert
+                variant="info"
+                isInline
+                component="p"
+                title={t('application.unmounted', { directory: unmounted, node: node.name })}
+              />
+            ) : (
+              logs.length === 0 && <p>{t('application.none')}</p>
+            )}
+            {logs.map((log) => (
+              <Log key={log.source} {...log} />
+            ))}
+          </>
+        )}
       </FromNode>
     </>
   );

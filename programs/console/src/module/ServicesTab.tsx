@@ -16,6 +16,7 @@ import { NodeDown } from './NodeCards';
 import { tabPath } from './paths';
 import { ResourceValue } from './resources/ResourceValue';
 import { useTab } from './tab';
+import { Workload } from './Workload';
 
 const COLUMNS = ['name', 'state', 'checks', 'restarts', 'actions'] as const;
 
@@ -45,22 +46,26 @@ export function ServicesTab() {
     <>
       <NodeDown node={node}>{t('services.nodeDown')}</NodeDown>
       <FromNode node={node} query={query}>
-        {({ services }) =>
-          services.length === 0 ? (
-            <p>{t('services.none')}</p>
-          ) : (
-            <DataTable
-              label={t('tabs.services')}
-              columns={COLUMNS.map((each) => t(`services.column.${each}`))}
-            >
-              <Tbody>
-                {services.map((each) => (
-                  <Row key={each.name} service={each} onRestart={() => setService(each.name)} />
-                ))}
-              </Tbody>
-            </DataTable>
-          )
-        }
+        {({ services, workload }) => (
+          <>
+            {' '}
+            {services.length === 0 ? (
+              !workload && <p>{t('services.none')}</p>
+            ) : (
+              <DataTable
+                label={t('tabs.services')}
+                columns={COLUMNS.map((each) => t(`services.column.${each}`))}
+              >
+                <Tbody>
+                  {services.map((each) => (
+                    <Row key={each.name} service={each} onRestart={() => setService(each.name)} />
+                  ))}
+                </Tbody>
+              </DataTable>
+            )}{' '}
+            {workload && <Workload {...workload} />}{' '}
+          </>
+        )}
       </FromNode>
       {service && (
         <ConfirmDialog

@@ -27,19 +27,23 @@ import {
   initRequest,
   type Question,
   questionsRequest,
+  SOURCE_HOST,
   withAnswer,
   withProposals,
 } from './answers';
+import { ImportPlan } from './ImportPlan';
+import { ImportProgress } from './ImportProgress';
 import type { Template } from './InstallDialog';
 import { baseName } from './installed';
 import { ItemList } from './ItemList';
+import { useImportPlan } from './useImportPlan';
 
 interface Props {
   template: Template;
   connected: string;
   /** Opens the dialog of another template, given by its file name. */
   onSwitch: (file: string) => void;
-  onCreated: (job: Job) => void;
+  onCreated: (job: Job, imported: boolean) => void;
   onClose: () => void;
 }
 
@@ -47,20 +51,27 @@ interface Props {
 export function SetupDialog({ template, connected, onSwitch, onCreated, onClose }: Props) {
   const { t } = useTranslation('modules');
   const [typed, setTyped] = useState<Answers>({ module: baseName(template.name) });
+  const [isTypingHost, setTypingHost] = useState(false);
+  const [copyJob, setCopyJob] = useState<number>();
   const settled = useDebounced(typed);
   const body = { ...questionsRequest(template.name, settled), ...languageQuery() };
   const query = useQuery({
     queryKey: ['setup', body],
     queryFn: () => result(api().POST('/init/questions', { body })),
+    enabled: settled === typed && !isTypingHost && copyJob === undefined,
     placeholderData: keepPreviousData,
     gcTime: 0,
   });
   const questions = query.data?.questions ?? [];
   const answers = withProposals(applicable(typed, questions), questions);
+  const imports = query.data?.imports ?? false;
+  const request = initRequest(template.name, answers);
+  const plan = useImportPlan(request);
   const better = query.data?.betterTemplate;
   const valueOf = ({ key, defaultAnswer }: Question) => answers[key] ?? defaultAnswer;
   // The node applies the defaults, so they must be on the screen before the user confirms.
-  const isCurrent = query.isSuccess && !query.isPlaceholderData && settled === typed;
+  const isCurrent =
+    query.isSuccess && !query.isPlaceholderData && settled === typed && !isTypingHost;
   const isComplete = questions.every((each) => each.use !== 'REQUIRED' || valueOf(each).trim());
   const advanced = questions.filter(({ use }) => use === 'ADVANCED');
   const hasLists = questions.some(({ key }) => key === 'ports');
@@ -70,7 +81,12 @@ export function SetupDialog({ template, connected, onSwitch, onCreated, onClose 
       question={question}
       value={valueOf(question)}
       hasLists={hasLists}
-      onChange={(value) => setTyped(withAnswer(typed, question.key, value, hasLists))}
+      error={plan.verdict?.errors[question.key]}
+      onChange={(value) => {
+        setTypingHost(question.key === SOURCE_HOST);
+        setTyped(withAnswer(typed, question.key, value, hasLists));
+      }}
+      onDone={() => setTypingHost(false)}
     >
       {question.key === 'services' && query.isPlaceholderData && (
         <p role="status">{t('setup.inspecting')}</p>
@@ -84,22 +100,40 @@ export function SetupDialog({ template, connected, onSwitch, onCreated, onClose 
   );
 
   async function create() {
-    const request = api().POST('/init', { body: initRequest(template.name, answers) });
     // Only a dry run is answered without a job.
-    onCreated(await runJob(request as Promise<{ data?: Job }>));
+    const started = api().POST('/init', { body: request }) as Promise<{ data?: Job }>;
+    if (imports) setCopyJob((await result(started)).job.id);
+    else onCreated(await runJob(started), false);
   }
+
+  if (copyJob !== undefined) {
+    return (
+      <ImportProgress
+        id={copyJob}
+        module={answers.module ?? ''}
+        onCreated={(job) => onCreated(job, true)}
+        onBack={() => {
+          plan.reset();
+          setCopyJob(undefined);
+        }}
+        onClose={onClose}
+      />
+    );
+  }
+  const needsPlan = imports && !plan.isAccepted;
 
   return (
     <ConfirmDialog
       title={t('setup.title', { title: template.title })}
-      confirm={t('setup.confirm')}
+      confirm={t(needsPlan ? 'import.showPlan' : imports ? 'import.confirm' : 'setup.confirm')}
       command={{ node: connected, text: initCommand(template.name, answers) }}
       isWide
       isDisabled={!isCurrent || !isComplete}
-      run={create}
+      staysOpen={imports}
+      run={needsPlan ? plan.load : create}
       onClose={onClose}
     >
-      <p>{t('setup.explanation')}</p>
+      <p>{t(imports ? 'import.explanation' : 'setup.explanation')}</p>
       <Loaded query={query}>
         {() => questions.filter((each) => !advanced.includes(each)).map(field)}
       </Loaded>
@@ -108,6 +142,7 @@ export function SetupDialog({ template, connected, onSwitch, onCreated, onClose 
           <Stack hasGutter>{advanced.map(field)}</Stack>
         </ExpandableSection>
       )}
+      <ImportPlan verdict={plan.verdict} isLoading={plan.isLoading} />
     </ConfirmDialog>
   );
 }
@@ -116,7 +151,10 @@ interface FieldProps {
   hasLists: boolean;
   question: Question;
   value: string;
+  error?: string;
   onChange: (value: string) => void;
+  /** The user has left the field, or pressed Enter. */
+  onDone: () => void;
   children: ReactNode;
 }
 
@@ -162,6 +200,7 @@ function Field(props: FieldProps) {
     id,
     isRequired,
     value: props.value,
+    validated: props.error ? ('error' as const) : undefined,
     'aria-describedby': reasons.length > 0 ? `${id}-reasons` : undefined,
     onChange: (_: unknown, value: string) => props.onChange(value),
   };
@@ -176,6 +215,8 @@ function Field(props: FieldProps) {
       ) : (
         <TextInput
           {...input}
+          onBlur={props.onDone}
+          onKeyDown={(event) => event.key === 'Enter' && props.onDone()}
           autoFocus={key === 'module'}
           type={key === 'password' ? 'password' : 'text'}
           autoComplete={key === 'password' ? 'new-password' : 'off'}

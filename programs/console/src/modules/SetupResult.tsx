@@ -7,15 +7,22 @@ import { Command } from '../ui/Command';
 import { Output } from '../ui/Output';
 import { StartOffer } from '../wizard/StartOffer';
 
+interface Props {
+  job: Job;
+  imported: boolean;
+  connected: string;
+  onClose: () => void;
+}
+
 /** What is left to do once a module has been created from the catalog. */
-export function SetupResult(props: { job: Job; connected: string; onClose: () => void }) {
+export function SetupResult(props: Props) {
   const { t } = useTranslation('modules');
   const { module } = props.job.job;
   const { connection } = props.job.result as Schema<'InitOutcome'>;
   return (
     <Stack hasGutter>
       <Alert variant="success" isInline component="h2" title={t('setup.created', { module })}>
-        {t('setup.source', { node: props.connected })}
+        {t(props.imported ? 'import.copied' : 'setup.source', { node: props.connected })}
       </Alert>
       <StartOffer module={module} />
       {connection && (

@@ -27,12 +27,13 @@ import { SetupDialog } from './SetupDialog';
 import { SetupResult } from './SetupResult';
 import { refreshModules } from './useInstalled';
 
-const CATEGORIES = ['generic', 'published', 'cloud', 'backup', 'other', 'demo'] as const;
+const CATEGORIES = ['generic', 'whole', 'published', 'cloud', 'backup', 'other', 'demo'] as const;
 const ANY_SERVICE = 'generic/mirror.safe';
 const MODES = ['mirror', 'farm', 'light'] as const;
 
 function categoryOf({ category, name }: Template) {
   if (/^published\/(aws|azure|gcp|hetzner)\.safe$/.test(name)) return 'cloud';
+  if (/^published\/(server|docker)\.safe$/.test(name)) return 'whole';
   return CATEGORIES.find((each) => each === category) ?? 'other';
 }
 
@@ -41,7 +42,7 @@ export function Templates(props: { nodes: NodeModules[]; connected: string }) {
   const { t } = useTranslation('modules');
   const [dialog, setDialog] = useState<{ template?: Template }>();
   const [toSetUp, setUp] = useState<Template>();
-  const [created, setCreated] = useState<Job>();
+  const [created, setCreated] = useState<{ job: Job; imported: boolean }>();
   const query = useQuery({
     queryKey: ['modules-page', 'templates'],
     queryFn: () => result(api().GET('/templates')),
@@ -59,11 +60,7 @@ export function Templates(props: { nodes: NodeModules[]; connected: string }) {
   });
   if (created) {
     return (
-      <SetupResult
-        job={created}
-        connected={props.connected}
-        onClose={() => setCreated(undefined)}
-      />
+      <SetupResult {...created} connected={props.connected} onClose={() => setCreated(undefined)} />
     );
   }
   return (
@@ -105,8 +102,9 @@ export function Templates(props: { nodes: NodeModules[]; connected: string }) {
           }
           template={toSetUp}
           connected={props.connected}
-          onCreated={(job) => {
-            setCreated(job);
+          onCreated={(job, imported) => {
+            setCreated({ job, imported });
+            setUp(undefined);
             void refreshModules();
           }}
           onClose={() => setUp(undefined)}

@@ -8,6 +8,9 @@ export type Answers = Record<string, string>;
 
 const SETTING = 'set.';
 
+/** The node connects to this host, so it must not get a name that is only half typed. */
+export const SOURCE_HOST = `${SETTING}FROM`;
+
 function settingsOf(answers: Answers): string[] {
   return Object.entries(answers)
     .filter(([key]) => key.startsWith(SETTING))
@@ -16,9 +19,10 @@ function settingsOf(answers: Answers): string[] {
 
 /** The answers on which questions and defaults can depend. */
 export function questionsRequest(template: string, answers: Answers) {
-  const { ip, directory, services, peer, prepare } = answers;
+  const { module, ip, directory, services, peer, prepare } = answers;
   return {
     template,
+    module: module || undefined,
     services,
     peer,
     prepare,

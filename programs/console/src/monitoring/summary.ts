@@ -76,8 +76,9 @@ function ofMirror(view: ModuleView, active: NodeView[], others: NodeView[]): Cho
     view.nodes.some((each) => each.resources[resource] === 'down'),
   );
   if (hasLostNetwork) return ['heartbeatDown', 'warning'];
+  if (view.level === 'well') return ['protected', 'success'];
   // A problem can be a failed health check, which the report of the data does not reflect.
-  return view.level === 'well' ? ['protected', 'success'] : ['withProblem', 'warning'];
+  return [view.hasOnlyInnerProblems ? 'withInnerProblem' : 'withProblem', 'warning'];
 }
 
 function ofFarm(view: ModuleView, active: NodeView[], others: NodeView[]): Choice {

@@ -3,6 +3,7 @@ import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { launch, runAction } from '../actions/run';
 import { api } from '../api/client';
+import { useStatus } from '../live/hooks';
 import { useModule } from '../live/useModules';
 import { commandLine } from '../ui/Command';
 import { ConfirmDialog } from '../ui/ConfirmDialog';
@@ -22,10 +23,13 @@ export function FirstStartDialog({ module, onClose }: { module: string; onClose:
   const view = useModule(module);
   const [chosen, setChosen] = useState<string>();
   const [discardOn, setDiscardOn] = useState<string>();
+  const importing = useStatus().data?.matters.find(
+    (each) => each.code === 'IMPORT_PENDING' && each.module === module,
+  )?.node;
   const nodes = query.data ?? [];
   const haveRun = nodes.filter(({ data }) => data?.hasRun);
   const primary = nodes.find(
-    ({ node, data }) => data && node === (chosen ?? suggestedPrimary(nodes)),
+    ({ node, data }) => data && node === (chosen ?? importing ?? suggestedPrimary(nodes)),
   );
   const others = primary ? nodes.filter((each) => each !== primary) : [];
   const other = others.find(({ data }) => data) ?? others[0];
@@ -70,6 +74,14 @@ export function FirstStartDialog({ module, onClose }: { module: string; onClose:
           </FormGroup>
         )}
       </Loaded>
+      {importing && (
+        <Alert
+          variant="warning"
+          isInline
+          component="p"
+          title={t('firstStart.handover', { node: importing })}
+        />
+      )}
       {!isFirstStart && (
         <Alert variant="info" isInline component="p" title={t('firstStart.hasRun', { module })} />
       )}

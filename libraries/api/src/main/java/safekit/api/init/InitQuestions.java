@@ -9,8 +9,10 @@ import safekit.api.Result;
  * The questions that init asks for a template.
  *
  * @param betterTemplate the template of the catalog that is made for the given service
+ * @param imports whether init copies a source, for which {@code init verify} returns a plan
  */
-public record InitQuestions(List<Question> questions, @Nullable String betterTemplate)
+public record InitQuestions(
+        List<Question> questions, @Nullable String betterTemplate, boolean imports)
         implements Result {
     @Override
     public void print(Printer out) {

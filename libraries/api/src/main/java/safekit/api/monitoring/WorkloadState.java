@@ -48,7 +48,7 @@ public record WorkloadState(
         if (!report.system().isEmpty()) {
             lines.add("The server on %s is %s.".formatted(node, report.system()));
         } else if (report.containers().isEmpty()) {
-            lines.add("The engine on %s has no containers.".formatted(node));
+            lines.add("The engine on %s reports no containers.".formatted(node));
         }
         lines.addAll(
                 table(

@@ -162,6 +162,7 @@ public record Route(
     public boolean isLongRunning() {
         return operation.kind() == Operation.Kind.QUERY
                 && (fields.containsKey("seconds")
+                        || operation.equals(InitOperations.VERIFY)
                         || operation.group() == Operation.Group.REPLICATION);
     }
 

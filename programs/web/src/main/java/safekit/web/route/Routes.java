@@ -45,6 +45,8 @@ public final class Routes {
             POST   /init                                  | init | yes=on
             GET    /init/questions                        | init questions | directory= | set=
             POST   /init/questions                        | init questions
+            GET    /init/verify                           | init verify
+            POST   /init/verify                           | init verify
             GET    /modules                               | module list
             POST   /modules                               | module install
             GET    /modules/{module}                      | state

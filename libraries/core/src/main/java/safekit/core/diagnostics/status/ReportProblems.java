@@ -7,6 +7,7 @@ import static safekit.core.diagnostics.status.ApplicationReport.isVerbatim;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import safekit.core.config.module.replication.Paths;
 import safekit.core.diagnostics.problem.Fix;
@@ -24,8 +25,10 @@ import safekit.core.replication.coverage.Coverage;
  *
  * @param node the node that runs the application
  * @param localPaths the paths that the configuration declares local
+ * @param isFile whether a path is a regular file on that node
  */
-public record ReportProblems(String module, String node, List<String> localPaths) {
+public record ReportProblems(
+        String module, String node, List<String> localPaths, Predicate<String> isFile) {
     static final int MAX_PER_CODE = 5;
 
     public List<Problem> of(ApplicationReport report) {
@@ -135,25 +138,32 @@ public record ReportProblems(String module, String node, List<String> localPaths
                         .distinct()
                         .limit(MAX_PER_CODE)
                         .filter(ApplicationReport::isVerbatim)
+                        .filter(isFile.negate())
                         .toList();
         return outermost.stream().map(each -> unreplicated(each, directories)).toList();
     }
 
+    /** A single file cannot be replicated. */
     private Problem unreplicated(Unreplicated mount, List<String> directories) {
+        String path = mount.path();
+        boolean single = !directories.contains(path);
+        Fix provide =
+                single
+                        ? Fix.run(
+                                        "safekit module copy-files %s -m %s"
+                                                .formatted(shellWord(path), module))
+                                .when("when.fileUnchanged")
+                        : Coverage.replicate(module, node, directories);
         return ProblemCode.DATA_NOT_REPLICATED
                 .here()
-                .about(mount.path())
+                .about(path)
                 .with(
                         "program",
                         mount.container().isEmpty()
                                 ? phrase("report.aContainer")
                                 : phrase("report.container", mount.container()))
-                .with("file", phrase("report.filesIn", mount.path()))
-                .fixedBy(
-                        ifVerbatim(
-                                mount.path(),
-                                Coverage.replicate(module, node, directories),
-                                Coverage.declareLocal(module, mount.path())));
+                .with("file", single ? path : phrase("report.filesIn", path))
+                .fixedBy(ifVerbatim(path, provide, Coverage.declareLocal(module, path)));
     }
 
     private Fix systemctl(String verb, String unit) {

@@ -20,7 +20,9 @@ class ApplicationReportTest {
     }
 
     private static List<Problem> problems(String lines) {
-        return new ReportProblems("am", "node1", List.of("/srv/cache")).of(parse(lines));
+        return new ReportProblems(
+                        "am", "node1", List.of("/srv/cache"), path -> path.endsWith(".conf"))
+                .of(parse(lines));
     }
 
     private static List<String> commands(Problem problem) {
@@ -87,6 +89,17 @@ class ApplicationReportTest {
         assertThat(commands(found.getFirst()))
                 .startsWith(
                         "safekit module add-directory /srv/shop '/srv/my files' -m am --source node1");
+    }
+
+    @Test
+    void a_single_file_is_copied_instead() {
+        List<Problem> found =
+                problems("unreplicated|/etc/web.conf|web\nunreplicated|/srv/shop|web");
+        assertThat(found)
+                .extracting(each -> commands(each).getFirst())
+                .containsExactly(
+                        "safekit module copy-files /etc/web.conf -m am",
+                        "safekit module add-directory /srv/shop -m am --source node1");
     }
 
     @Test

@@ -103,7 +103,8 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
         for (Question each : answers.questions()) {
             questions.add(answers.template().withItems(each));
         }
-        return new InitQuestions(questions, answers.template().learned().template());
+        return new InitQuestions(
+                questions, answers.template().learned().template(), answers.template().imports());
     }
 
     private void check(Call call) throws IOException, CommandFailed {

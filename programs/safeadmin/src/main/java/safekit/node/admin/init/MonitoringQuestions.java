@@ -49,14 +49,14 @@ record MonitoringQuestions(InitAnswers answers) {
                             Use.OPTIONAL,
                             template.render(ports.reasons())));
         }
-        if (answers.interactive() && template.isGeneric()) {
+        if (answers.interactive() && (template.isGeneric() || template.imports())) {
             questions.add(
                     Question.of(
                             URL,
                             "URL of a page to check",
                             "",
                             List.of(),
-                            inspected ? Use.OPTIONAL : Use.ADVANCED,
+                            inspected || template.imports() ? Use.OPTIONAL : Use.ADVANCED,
                             List.of()));
         }
         if (canAddDrill() && !template.learned().hasQuadlet()) {

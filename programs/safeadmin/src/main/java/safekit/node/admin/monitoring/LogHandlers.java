@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.MonitoringOperations;
@@ -20,6 +21,7 @@ import safekit.api.monitoring.LogExcerpt;
 import safekit.api.monitoring.LogMessage;
 import safekit.api.monitoring.StateExplanation;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.message.CommandLogLine;
 import safekit.core.diagnostics.why.Chain;
 import safekit.linux.concurrent.Poll;
@@ -77,23 +79,25 @@ public record LogHandlers(DaemonContext context, Records records) {
                                             call.get(MonitoringOperations.ONLY_SERVICE)));
         }
         var logs = new ArrayList<>(log.tail(call.get(MonitoringOperations.LINES)));
-        MountTable mounts = MountTable.read();
-        if (config.images().stream()
-                .anyMatch(each -> mounts.image(Path.of(each.directory())) == null)) {
-            logs.replaceAll(each -> withoutImage(each, module.name()));
+        String unmounted =
+                Scripts.find(module.userBin(), ApplicationLog.SCRIPT) == null
+                        ? null
+                        : unmountedImage(config);
+        if (unmounted != null) {
+            // That explains why the script has found nothing.
+            logs.removeIf(
+                    each -> each.source().equals(ApplicationLog.SCRIPT) && each.lines().isEmpty());
         }
-        return new ApplicationLogs(logs);
+        return new ApplicationLogs(logs, unmounted);
     }
 
-    /** Explains why the module's script has found nothing. */
-    private static ApplicationLogs.Log withoutImage(ApplicationLogs.Log log, String module) {
-        return log.source().equals(ApplicationLog.SCRIPT) && log.lines().isEmpty()
-                ? new ApplicationLogs.Log(
-                        log.source(),
-                        List.of(),
-                        "the journal is in the image of %s, which is not mounted on this node. Read it on the primary, which safekit status -m %s shows"
-                                .formatted(module, module))
-                : log;
+    private static @Nullable String unmountedImage(ModuleConfig config) throws IOException {
+        MountTable mounts = MountTable.read();
+        return config.images().stream()
+                .map(ReplicatedDirectory::directory)
+                .filter(directory -> mounts.image(Path.of(directory)) == null)
+                .findFirst()
+                .orElse(null);
     }
 
     private void follow(Call call, Consumer<LogMessage> messages)

@@ -117,8 +117,11 @@ final class ReportMonitor implements ProblemBoard.Source {
             this.module = module;
         }
 
-        void runIfDue() {
+        /** Rethrows an unexpected failure of the last run, so that the board reports it. */
+        synchronized void runIfDue() {
+            CompletableFuture<Boolean> last = run;
             var _ = runAfter(due);
+            boolean _ = last.getNow(true);
         }
 
         WorkloadState current() {
@@ -160,7 +163,10 @@ final class ReportMonitor implements ProblemBoard.Source {
                     String node = context.cluster().required().ownNode();
                     problems =
                             new ReportProblems(
-                                            module.name(), node, config.replication().localPaths())
+                                            module.name(),
+                                            node,
+                                            config.replication().localPaths(),
+                                            path -> new File(path).isFile())
                                     .of(report);
                 }
             } catch (IOException | CommandFailed e) {
