@@ -28,6 +28,7 @@ class FeaturesTest {
                     "coverage",
                     "data",
                     "health",
+                    "imports",
                     "maintenance",
                     "monitoring",
                     "release",

@@ -52,6 +52,36 @@ class ControlPlanTest {
                 .containsExactly("b", "a");
     }
 
+    private static ControlPlan.Situation importingOnA(ControlPlan.Situation known) {
+        return new ControlPlan.Situation(
+                known.module(), known.mode(), known.conditions(), known.unreachable(), "a");
+    }
+
+    @Test
+    void a_pending_import_starts_on_its_node_even_after_a_start_that_did_not_commit_it()
+            throws CommandFailed {
+        for (Copy copy : List.of(Copy.NEW, Copy.GOOD, Copy.SAME)) {
+            var known = importingOnA(mirror(stopped(copy), stopped(Copy.NEW)));
+            assertThat(known.handingOver()).isEqualTo("a");
+            assertThat(ControlPlan.startFrom("a", known).nodes()).containsExactly("a", "b");
+            assertThatThrownBy(() -> ControlPlan.startFrom("b", known))
+                    .hasMessageContaining("a has the imported data");
+        }
+    }
+
+    @Test
+    void no_handover_overwrites_data_while_the_other_node_may_have_been_primary() {
+        for (Condition other : List.of(stopped(Copy.GOOD), ready(ModuleState.ALONE))) {
+            var known = importingOnA(mirror(stopped(Copy.NEW), other));
+            assertThat(known.handingOver()).isNull();
+            assertThatThrownBy(() -> ControlPlan.requireHandover("a", known))
+                    .hasMessageContaining("b has been primary");
+        }
+        var alone = importingOnA(situation(Mode.MIRROR, List.of("b"), stopped(Copy.NEW)));
+        assertThatThrownBy(() -> ControlPlan.requireHandover("a", alone))
+                .hasMessageContaining("b is unreachable");
+    }
+
     @Test
     void equal_data_and_no_data_need_no_choice() throws CommandFailed {
         for (Copy copy : List.of(Copy.SAME, Copy.NONE)) {

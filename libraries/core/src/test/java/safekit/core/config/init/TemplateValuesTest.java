@@ -38,6 +38,19 @@ class TemplateValuesTest {
     }
 
     @Test
+    void the_options_answer_only_declared_parameters_and_yield_to_the_dialog() throws IOException {
+        TemplateDeclaration server = declaration("server").usable();
+        var options = Map.of("ports", "none", "image", "2G");
+
+        assertThat(TemplateValues.withOptions(options, server))
+                .isEqualTo(Map.of("ports", "none", "set.PORTS", "", "set.SIZE", "2G"));
+        assertThat(TemplateValues.withOptions(Map.of("image", "x", "set.SIZE", "3G"), server))
+                .isEqualTo(Map.of("set.SIZE", "3G"));
+        assertThat(TemplateValues.withOptions(options, declaration("redis").usable()))
+                .isEqualTo(options);
+    }
+
+    @Test
     void every_shipped_declaration_is_valid() throws IOException {
         try (Stream<Path> all = Files.list(TEMPLATES)) {
             assertThat(all.filter(each -> Files.exists(each.resolve(TemplateDeclaration.FILE))))

@@ -104,7 +104,10 @@ public final class ImportFeature implements Feature {
     public void handOver(Call call) throws IOException, CommandFailed {
         ModuleHome module = context.configured(call);
         String name = module.name();
-        if (Scripts.find(module.userBin(), ImportScript.NAME) == null || !isIdle(name)) {
+        // A promotion must not wait for the nodes of a lost site.
+        if (Scripts.find(module.userBin(), ImportScript.NAME) == null
+                || Files.exists(module.replicaSite())
+                || !isIdle(name)) {
             return;
         }
         if (copying.contains(name)) {
