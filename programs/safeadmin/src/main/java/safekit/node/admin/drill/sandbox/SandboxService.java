@@ -150,6 +150,9 @@ public final class SandboxService {
                 command.add("host=" + address + " " + each.address().host());
             }
         }
+        if (config.isSelfContained()) {
+            command.add("containers");
+        }
         command.add("module=" + module.name());
         command.add("--");
         command.addAll(Sandbox.java(SandboxRun.class, module));
