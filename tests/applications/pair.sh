@@ -29,7 +29,7 @@ open_pair() { # package
     make_hosts "" "$1"
     for each in $(all_hosts); do
         root=$work/$each
-        sed -i '$d' "$root"/etc/postgresql/15/main/{pg_hba,postgresql}.conf
+        sed -i '$d' "$root"/etc/postgresql/*/main/{pg_hba,postgresql}.conf
         : >"$root/etc/machine-id"
         printf '%s\n' '127.0.0.1 localhost' '10.1.0.1 node1' '10.1.0.2 node2' >"$root/etc/hosts"
         find "$root"/etc/systemd/system/{multi-user,timers}.target.wants -type l -delete

@@ -175,6 +175,30 @@ row_container_included() {
     stand_in podman-compose <<<'cat /srv/home/data/web/variables'
 }
 
+# The account has a project's directory, a mounted file, and the parents of paths that this node lacks.
+row_docker() {
+    export DIRECTORY=/srv/image
+    own /srv/home/{,project/{,compose.yaml,data/},settings}
+    later=(/srv/home/{new,current})
+    mkdir -p $DIRECTORY /run/systemd/system
+    mount -t tmpfs -o mode=700 tmpfs $DIRECTORY
+    mkdir -p $DIRECTORY/{import,root/{var/lib/docker,srv/home/new}}
+    touch $DIRECTORY/{import/committed,root/srv/home/{settings,new/file}}
+    printf '%s\n' /var/lib/docker /srv/home/{settings,new/file} >$DIRECTORY/import/mounts
+    printf '%s\t%s\n' /srv/home/current /srv/home/project >$DIRECTORY/import/links
+    stand_in dockerd <<<'echo Docker version 26.1.5'
+    stand_in systemctl <<<'case $* in *LoadState*) printf "Id=docker.service\nLoadState=loaded\n" ;; *ActiveState*) echo active ;; esac'
+    stand_in docker <<<'case $* in
+        info*) echo /var/lib/docker ;;
+        "ps --all"*) echo 0123 ;;
+        *.Mounts*)
+            printf "rw\tweb\t%s\n" /srv/home/project/data /srv/home/settings
+            printf "compose\tweb\t/srv/home/project\tcompose.yaml\n"
+            ;;
+        esac'
+    works=('./setup check' './start_prim WAIT ALONE' ./monitor './stop_prim PRIM SECOND swap')
+}
+
 virtual_machine() {
     export VM_NAME=data VM_PATH=/srv/home/data
     engine virsh 'case $* in *dumpxml*) exit 1 ;; esac'

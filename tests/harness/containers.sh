@@ -131,8 +131,8 @@ END
                 rm -f "$root/etc/systemd/system/multi-user.target.wants/$service.service"
             fi
         done
-        echo "host all all 10.1.0.0/24 trust" >>"$root/etc/postgresql/15/main/pg_hba.conf"
-        echo "listen_addresses = '*'" >>"$root/etc/postgresql/15/main/postgresql.conf"
+        echo "host all all 10.1.0.0/24 trust" | tee -a "$root"/etc/postgresql/*/main/pg_hba.conf >/dev/null
+        echo "listen_addresses = '*'" | tee -a "$root"/etc/postgresql/*/main/postgresql.conf >/dev/null
         [ -n "${2:-}" ] || continue
         cp "$2" "$root/root/old.deb"
         cp "${3:-$2}" "$root/root/new.deb"
