@@ -11,6 +11,7 @@ host_count=${host_count:-2}
 net=safekit-try-$$
 work=$PWD/target/hosts/$$ # The files of this trial.
 image=${TRIAL_ROOT:-$PWD/target/hosts/root}
+declare -A image_of=() # Another root file system than $image for some hosts.
 declare -A machine=() # The nspawn process of each host.
 background=           # A process of the trial that must not outlive it.
 server=               # Another one, which serves the hosts.
@@ -98,6 +99,7 @@ root_file_system() {
 }
 # Programs and packages are hard links, which saves most of the time: dpkg never changes a file in place.
 copy_image() { # directory
+    local image=${image_of[${1##*/}]:-$image}
     mkdir "$1"
     tar -C "$image" --exclude=./usr --exclude='*.deb' --numeric-owner -c . | tar -C "$1" --numeric-owner -x
     cp -al "$image/usr" "$1/usr"
