@@ -147,6 +147,7 @@ test('an import shows its plan and its progress, and can be cancelled', async ({
   await openConsole(page, node1, '/configuration/modules');
   await page.getByRole('tab', { name: 'New module' }).click();
   await expect(button('Set up Whole server')).toBeVisible();
+  await expect(button('Set up Docker engine')).toBeVisible();
   await review(page, 'import-catalog');
   await button('Set up Tiny server').click();
   await dialog.getByLabel('Name of the new module').fill('mail');

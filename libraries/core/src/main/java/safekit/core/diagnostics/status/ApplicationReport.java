@@ -42,7 +42,7 @@ public record ApplicationReport(
     /**
      * A container of the engine.
      *
-     * @param health {@code healthy}, {@code unhealthy}, {@code starting}, or empty without a check
+     * @param health healthy, unhealthy, starting, or empty without a check
      */
     public record Container(
             String name, String state, String health, String image, String project) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
+import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.Fencing;
@@ -29,7 +30,7 @@ public record DrillPlan(
         Drill.Setup setup, ModuleConfig config, @Nullable String victim, boolean loss) {
     /**
      * The port of the application's HTTP or TCP checker, preferably one that tests the virtual IP
-     * address.
+     * address. A whole server or engine checks its ports itself, and lists them in PORTS.
      */
     public static Optional<Integer> checkedPort(ModuleConfig config, String address) {
         List<Checker.Http> pages = pages(config, address);
@@ -44,6 +45,12 @@ public record DrillPlan(
                 }
                 ports.add(tcp.to().port());
             }
+        }
+        User user = config.user();
+        if (user != null && user.isSelfContained()) {
+            user.words("PORTS").stream()
+                    .filter(word -> word.matches("[1-9]\\d{0,4}"))
+                    .forEach(word -> ports.add(Integer.valueOf(word)));
         }
         return ports.stream().findFirst();
     }

@@ -96,6 +96,14 @@ class IsolatedDrillTest {
         return Objects.requireNonNull(stored);
     }
 
+    @Test
+    void a_whole_server_or_engine_can_have_both_drills_without_an_option() {
+        for (String name : List.of("server", "docker")) {
+            assertThat(IsolatedDrillRefusals.ofModule(template(name))).as(name).isEmpty();
+            assertThat(DrillPlan.checkedPort(template(name), "")).as(name).contains(1);
+        }
+    }
+
     private static ModuleConfig template(String name) {
         Path file =
                 Path.of(

@@ -17,6 +17,7 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.core.diagnostics.problem.Severity;
 import safekit.core.diagnostics.status.ApplicationReport;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.ReportProblems;
@@ -141,7 +142,7 @@ final class ReportMonitor implements ProblemBoard.Source {
             return run;
         }
 
-        /** Returns whether the script has answered. Until it does, the earlier problems stay. */
+        /** Returns whether the script has answered. Until it does, the earlier warnings stay. */
         private boolean update() {
             List<Problem> before = problems;
             List<WorkloadState.ImageSpace> images = List.of();
@@ -170,6 +171,8 @@ final class ReportMonitor implements ProblemBoard.Source {
                                     .of(report);
                 }
             } catch (IOException | CommandFailed e) {
+                problems =
+                        before.stream().filter(each -> each.severity() != Severity.NOTICE).toList();
                 if (tolerated.hasPassed()) {
                     problems =
                             List.of(
