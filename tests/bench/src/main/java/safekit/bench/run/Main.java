@@ -31,6 +31,7 @@ public final class Main {
                     new ReplicationArea(),
                     new ResyncArea(),
                     ScriptArea.SCALE,
+                    ScriptArea.SERVER,
                     new SimArea(),
                     ScriptArea.WATCH,
                     new WebArea());

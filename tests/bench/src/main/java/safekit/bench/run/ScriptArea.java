@@ -28,6 +28,12 @@ record ScriptArea(String name, String script, List<String> targets, String condi
                     "tests/applications/scale",
                     List.of("1x", "10x"),
                     "1x: PostgreSQL with 1.8 GB, and 100,000 small files; default settings, no arbiter");
+    static final Area SERVER =
+            new ScriptArea(
+                    "server",
+                    "tests/applications/server-outages",
+                    List.of("20g"),
+                    "a whole server with PostgreSQL, 20 GB and 300,000 files; the longest wait of a writing client, with an arbiter");
     static final Area WATCH =
             new ScriptArea(
                     "watch",

@@ -39,6 +39,7 @@ import safekit.node.admin.replica.store.Tool;
 import safekit.node.admin.restore.Mirrors;
 import safekit.node.admin.restore.RestoreFiles;
 import safekit.node.home.ModuleHome;
+import safekit.node.script.Scripts;
 import safekit.node.setup.ActiveConfig;
 
 /** Adds, changes and removes a replica, and manages its store. */
@@ -188,6 +189,10 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
                 plan.addresses().isEmpty() || plan.addresses().size() == count,
                 "give one --address for each virtual IP address of %s, which has %d, or --address none"
                         .formatted(plan.module(), count));
+        CommandFailed.require(
+                plan.addresses().size() == count || !ownsItsAddress(module),
+                "%s is a whole server, which cannot share the address of %s: give an unused one with --address"
+                        .formatted(plan.module(), plan.node()));
         for (String address : plan.addresses()) {
             CommandFailed.require(
                     IpAddress.parse(address) != null,
@@ -204,6 +209,11 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
                 FreedDirectories.of(config).stream()
                         .noneMatch(Path.of(plan.directory())::startsWith),
                 "--store must be outside the replicated directories");
+    }
+
+    /** A module with a shell runs a system of its own, which gets all ports of its address. */
+    private static boolean ownsItsAddress(ModuleHome module) {
+        return Scripts.find(module.userBin(), "shell") != null;
     }
 
     /** An older node would keep running the application after a promotion. */
