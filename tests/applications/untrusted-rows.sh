@@ -199,6 +199,16 @@ row_docker() {
     works=('./setup check' './start_prim WAIT ALONE' ./monitor './stop_prim PRIM SECOND swap')
 }
 
+# The server's accounts own nothing that the scripts use. An account of the node that has the image's directory
+# could bring a root file system of its own.
+row_server() {
+    own /srv/home/{,data/{,root/,import/{,committed,ports,server}}}
+    stand_in systemd-nspawn </dev/null
+    stand_in systemd-run <<<'echo "root has booted the files of the account" >>/run/shared/alarms'
+    stand_in systemctl <<<'case $* in *ActiveState*) echo failed ;; *MainPID*) echo 0 ;; esac'
+    works=('./stop_prim PRIM SECOND swap')
+}
+
 virtual_machine() {
     export VM_NAME=data VM_PATH=/srv/home/data
     engine virsh 'case $* in *dumpxml*) exit 1 ;; esac'
