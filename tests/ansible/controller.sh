@@ -15,11 +15,16 @@ set_up() { # package
     cp -a "$work/node1/etc" "$work/fresh-etc"
     for host in $(all_hosts); do power_on "$host"; done
     for host in $(all_hosts); do await_boot "$host"; done
+    controller_settings deploy
+    install_collection
+    cp "$work/www/safekit.asc" "$work/example"
+}
+controller_settings() { # the account on the hosts
     cat >"$work/ansible.cfg" <<END
 [defaults]
 home = $work/ansible
 collections_path = $work/collections
-remote_user = deploy
+remote_user = $1
 gathering = smart
 fact_caching = jsonfile
 fact_caching_connection = $work/facts
@@ -30,7 +35,6 @@ pipelining = true
 control_path_dir = $work
 ssh_args = -F none -o UserKnownHostsFile=$work/known_hosts -o ControlMaster=auto -o ControlPersist=60 -o ServerAliveInterval=5
 END
-    install_collection
 }
 prepare_host() { # root directory
     useradd --root "$1" --create-home deploy
@@ -53,7 +57,6 @@ install_collection() {
     logged build.log packaging/collection "$work"
     logged build.log controller ansible-galaxy collection install --force "$work"/safekit-cluster-*.tar.gz
     cp -R "$work/collections/ansible_collections/safekit/cluster/example" "$work"
-    cp "$work/www/safekit.asc" "$work/example"
 }
 controller() { outside env LC_ALL=C.UTF-8 ANSIBLE_CONFIG="$work/ansible.cfg" "$@" </dev/null; }
 

@@ -12,6 +12,8 @@ OWN_OPTIONS = {
     "SERVICES": "initial.services",
     "PASSWORD": "initial.password",
 }
+# The templates that import a running source, with what the nodes need for that.
+IMPORT_PACKAGES = {"server.safe": ["rsync", "systemd-container"], "docker.safe": ["rsync"]}
 # YAML has already lost the difference between on and yes, and between 1.1 and 1.10.
 NEEDS_QUOTES = (bool, float, dict, list, type(None))
 
@@ -48,6 +50,14 @@ def plan(nodes: List[Node], modules: List[Definition], allow_restart: bool) -> D
             if module.get("backup") and module["backup"].get("state") != "absent"
         ],
         "replica_hosts": [module["replica"]["name"] for module in modules if wants_replica(module)],
+        "import_packages": {
+            node["host"]: sorted({
+                package for module in modules for package in import_packages(module)
+                if node["host"] in hosts_of(module, nodes)
+                or wants_replica(module) and node["host"] == module["replica"]["name"]
+            })
+            for node in nodes
+        },
     }
 
 
@@ -57,10 +67,13 @@ def place(module: Definition, nodes: List[Node]) -> Dict[str, Any]:
     hosts = hosts_of(module, nodes)
     source = nested(module, "initial", "source")
     resolved: Definition = {"nodes": [names[host] for host in hosts], "initial": {"source": names.get(source)}}
+    resolved["imports"] = bool(import_packages(module))
     for section in ("arbiter", "replica"):
         if nested(module, section, "name") in names:
             resolved[section] = {"name": names[module[section]["name"]]}
     holders = holders_of(module, nodes)
+    if resolved["imports"] and source in holders:
+        holders = [source]  # An interrupted run may still be working there.
     return {"name": module["name"], "host": holders[0] if holders else source or hosts[0], "resolved": resolved}
 
 
@@ -146,6 +159,10 @@ def placement_errors(module: Definition, nodes: List[Node], allow_restart: bool)
 
 def nested(module: Definition, section: str, key: str) -> Any:
     return (module.get(section) or {}).get(key)
+
+
+def import_packages(module: Definition) -> List[str]:
+    return IMPORT_PACKAGES.get(str(module.get("template")).rpartition("/")[2], [])
 
 
 def wants_replica(module: Definition) -> bool:

@@ -8,6 +8,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 PROGRAM = "/usr/bin/safekit"
 NOT_RUNNING = 3
+QUOTED_LINES = 40  # An import reports its progress for hours.
 
 Values = Dict[str, Any]
 
@@ -55,7 +56,8 @@ class SafeKit:
             return
         code, output, errors = self._execute(list(words), stdin, env)
         if code != 0:
-            raise Failure(f"safekit {' '.join(words)} failed: {errors}{output}".strip())
+            steps = "\n".join(output.splitlines()[-QUOTED_LINES:])
+            raise Failure(f"safekit {' '.join(words)} failed: {errors}{steps}".strip())
         if errors.strip():
             self.warn(errors.strip())
 

@@ -1,9 +1,14 @@
 """Creates a SafeKit module with safekit init, and keeps its answers up to date."""
 
+import fcntl
+import os
+import time
 from typing import List, Tuple
 
 from .command import Failure, SafeKit, Values, options
 from .permission import require_restart
+
+POLL_SECONDS = 10
 
 
 def create(safekit: SafeKit, module: Values) -> None:
@@ -20,7 +25,32 @@ def create(safekit: SafeKit, module: Values) -> None:
         words += ["--drill", "yes"]
     if initial["password"]:
         words += ["--password", "-"]
+    if safekit.check_mode and safekit.installed and module["imports"]:
+        show_import_plan(safekit, module["name"], words)
     safekit.run("init", *words, "--yes", stdin=[initial["password"] or ""])
+
+
+def show_import_plan(safekit: SafeKit, name: str, words: List[str]) -> None:
+    """An objection is only a warning, because check mode has skipped the tasks that may remove it."""
+    verdict = safekit.query("init", "verify", *words)
+    if verdict["plan"]:
+        safekit.report("\n".join(verdict["plan"]))
+    for error in verdict["errors"].values():
+        safekit.warn(f"{name} cannot be created yet: {error}")
+
+
+def import_state(safekit: SafeKit, name: str) -> str:
+    """Returns "running", "pending", or an empty text if the module has no unfinished import."""
+    codes = {each.get("code") for each in safekit.query("status")["matters"] if each.get("module") == name}
+    return "running" if "IMPORT_RUNNING" in codes else "pending" if "IMPORT_PENDING" in codes else ""
+
+
+def await_import(safekit: SafeKit, name: str) -> None:
+    """Waits for an earlier run that has lost its connection: its task may still be running, or only its copy."""
+    # The lock lasts until this process ends.
+    fcntl.flock(os.open(f"/run/safekit-ansible-{name}.lock", os.O_CREAT | os.O_RDONLY, 0o600), fcntl.LOCK_EX)
+    while import_state(safekit, name) == "running":
+        time.sleep(POLL_SECONDS)
 
 
 def update(safekit: SafeKit, module: Values, allow_restart: bool) -> None:

@@ -19,7 +19,7 @@ INITIAL = dict(
 DEFINITION = dict(
     name=REQUIRED, mode=dict(default="mirror"), nodes=TEXTS, initial=dict(type="dict", options=INITIAL),
     template=TEXT, update=FLAG, virtual_ip=TEXT, answers=MAPPING, files=MAPPING, arbiter=ARBITER, backup=BACKUP,
-    replica=REPLICA,
+    replica=REPLICA, imports=FLAG,
 )
 
 
@@ -32,6 +32,8 @@ def set_module(safekit: SafeKit, params: Values) -> None:
         return
     origin = from_template if module["template"] else from_files
     may_start = params["allow_restart"] or module["initial"]["allow_restart"]
+    if module["imports"] and not safekit.check_mode:
+        from_template.await_import(safekit, name)
     layout = layout_of(safekit, name)
     is_new = not layout
     if is_new:
@@ -57,6 +59,8 @@ def set_module(safekit: SafeKit, params: Values) -> None:
         each["node"] for each in instances if replicated and each["copy"] == "new" and each["state"] in ("STOP", "WAIT")
     }
     first_start = is_new or without_data == set(module["nodes"])
+    if module["imports"] and from_template.import_state(safekit, name):
+        first_start = True
     if first_start:
         require_restart(may_start, f"{name} has never been started.")
         start_first_time(safekit, module, replicated)

@@ -50,7 +50,7 @@ argument_specs:
             description: The settings that apply only when the module is created and first started.
             type: dict
             options:
-              source: { description: The inventory name of the node whose data is kept. A mirror needs it. }
+              source: { description: The inventory name of the node whose data is kept or that runs the import. A mirror needs it. }
               allow_restart: { description: Allow the first start to restart the application., type: bool }
               answers: { description: Further answers for the template., type: dict }
               password: { description: The password of the user that the template creates. }

@@ -19,6 +19,11 @@
         name: btrfs-progs
       when: inventory_hostname in __safekit_plan.replica_hosts
 
+    - name: Install the tools for whole servers and Docker engines
+      ansible.builtin.package:
+        name: "{{ __safekit_plan.import_packages[inventory_hostname] }}"
+      when: __safekit_plan.import_packages[inventory_hostname] | length > 0
+
     - name: Open the firewall
       ansible.builtin.command:
         cmd: /opt/safekit/private/bin/firewallcfg add
