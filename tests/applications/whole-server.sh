@@ -103,6 +103,8 @@ SCRIPT
 mail_write() { printf 'Subject: %s\r\n\r\nx\r\n' "$1" | web "smtp://$(address)" --mail-from bob@shop.test --mail-rcpt alice@shop.test -T -; }
 mail_read() {
     await says 'Mail queue is empty' in_server 'postqueue -f; postqueue -p'
+    # Dovecot does not sync its index. After a power loss, the first access repairs it, and fails.
+    web "imap://$(address)/INBOX" -u alice:secret -X NOOP >/dev/null || true
     client python3 -c 'import imaplib, sys
 box = imaplib.IMAP4(sys.argv[1]); box.login("alice", "secret"); box.select()
 print(*(each[1].decode().split()[1] for each in box.fetch("1:*", "(BODY.PEEK[HEADER.FIELDS (SUBJECT)])")[1] if each != b")"), sep="\n")' "$(address)"
