@@ -10694,9 +10694,12 @@ components:
           type: string
         container:
           type: string
+        replicable:
+          type: boolean
       required:
       - path
       - container
+      - replicable
     BackupList:
       type: object
       properties:

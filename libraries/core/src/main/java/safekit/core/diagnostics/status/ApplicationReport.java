@@ -56,8 +56,12 @@ public record ApplicationReport(
         }
     }
 
-    /** A bind mount or Compose project outside the replicated data. */
-    public record Unreplicated(String path, String container) {}
+    /**
+     * A bind mount or Compose project outside the replicated data.
+     *
+     * @param replicable false if the node needs the path for itself, or root cannot trust it
+     */
+    public record Unreplicated(String path, String container, boolean replicable) {}
 
     private record Line(List<String> fields) {
         String field(int index) {
@@ -100,7 +104,9 @@ public record ApplicationReport(
                         lines,
                         "unreplicated",
                         "/.*",
-                        line -> new Unreplicated(line.field(1), line.field(2)));
+                        line ->
+                                new Unreplicated(
+                                        line.field(1), line.field(2), line.field(3).isEmpty()));
         return new ApplicationReport(
                 read(lines, "system", "[a-z-]+", line -> line.field(1)).stream()
                         .findFirst()

@@ -124,6 +124,7 @@ public record ReportProblems(
                         .filter(
                                 each ->
                                         missed.stream()
+                                                .filter(Unreplicated::replicable)
                                                 .map(Unreplicated::path)
                                                 .noneMatch(
                                                         other ->
@@ -134,6 +135,7 @@ public record ReportProblems(
                         .toList();
         List<String> directories =
                 outermost.stream()
+                        .filter(Unreplicated::replicable)
                         .map(Unreplicated::path)
                         .distinct()
                         .limit(MAX_PER_CODE)
@@ -146,7 +148,7 @@ public record ReportProblems(
     /** A single file cannot be replicated. */
     private Problem unreplicated(Unreplicated mount, List<String> directories) {
         String path = mount.path();
-        boolean single = !directories.contains(path);
+        boolean single = mount.replicable() ? !directories.contains(path) : isFile.test(path);
         Fix provide =
                 single
                         ? Fix.run(
@@ -154,16 +156,21 @@ public record ReportProblems(
                                                 .formatted(shellWord(path), module))
                                 .when("when.fileUnchanged")
                         : Coverage.replicate(module, node, directories);
-        return ProblemCode.DATA_NOT_REPLICATED
-                .here()
-                .about(path)
-                .with(
-                        "program",
-                        mount.container().isEmpty()
-                                ? phrase("report.aContainer")
-                                : phrase("report.container", mount.container()))
-                .with("file", single ? path : phrase("report.filesIn", path))
-                .fixedBy(ifVerbatim(path, provide, Coverage.declareLocal(module, path)));
+        Problem problem =
+                ProblemCode.DATA_NOT_REPLICATED
+                        .here()
+                        .about(path)
+                        .with(
+                                "program",
+                                mount.container().isEmpty()
+                                        ? phrase("report.aContainer")
+                                        : phrase("report.container", mount.container()))
+                        .with("file", single ? path : phrase("report.filesIn", path));
+        Fix local = Coverage.declareLocal(module, path);
+        return mount.replicable()
+                ? problem.fixedBy(ifVerbatim(path, provide, local))
+                : problem.with("obstacle", phrase("report.notReplicable"))
+                        .fixedBy(ifVerbatim(path, local));
     }
 
     private Fix systemctl(String verb, String unit) {

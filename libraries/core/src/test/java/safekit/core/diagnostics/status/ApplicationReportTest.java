@@ -92,6 +92,23 @@ class ApplicationReportTest {
     }
 
     @Test
+    void a_path_that_cannot_be_replicated_is_never_advised_and_hides_no_other() {
+        List<Problem> found =
+                problems(
+                        "unreplicated|/home|web|shared\nunreplicated|/home/app/data|db|\nunreplicated|/srv/link/a.conf|db|unsafe");
+        String edit = "safekit -H '*' -E am";
+        assertThat(found)
+                .extracting(ApplicationReportTest::commands)
+                .containsExactly(
+                        List.of(edit),
+                        List.of(
+                                "safekit module add-directory /home/app/data -m am --source node1",
+                                edit),
+                        List.of(edit));
+        assertThat(found.getFirst().cause()).contains("subdirectory");
+    }
+
+    @Test
     void a_single_file_is_copied_instead() {
         List<Problem> found =
                 problems("unreplicated|/etc/web.conf|web\nunreplicated|/srv/shop|web");
