@@ -58,6 +58,7 @@ public final class Sandbox {
                     "DevicePolicy=closed",
                     "DeviceAllow=/dev/fuse",
                     "DeviceAllow=/dev/loop-control",
+                    // All of them, also other modules' images: the sandbox's own are not known yet.
                     "DeviceAllow=block-loop",
                     "DeviceAllow=char-pts",
                     "DeviceAllow=/dev/net/tun");
