@@ -75,6 +75,13 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment, b
         this(home, environment, true);
     }
 
+    /** Whether the script {@link #SCRIPT} provides one of the logs. */
+    public boolean hasScript() {
+        return runsScript
+                && User.isSelfContained(environment)
+                && Scripts.find(home.userBin(), SCRIPT) != null;
+    }
+
     public Mark mark() {
         Instant now = Instant.now();
         var sizes = new HashMap<String, Long>();
@@ -159,7 +166,7 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment, b
                             lines,
                             () -> journal(service, since.time(), lines)));
         }
-        if (runsScript && Scripts.find(home.userBin(), SCRIPT) != null) {
+        if (hasScript()) {
             logs.add(read(SCRIPT, lines, () -> fromScript(since.time(), lines)));
         }
         for (LogFile file : listing.files()) {
@@ -296,10 +303,10 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment, b
      * Lists SAFEUSERVAR without a child process, because each start of the application waits for
      * it.
      */
-    private static List<LogFile> ownFiles(Path userVar) {
+    private List<LogFile> ownFiles(Path userVar) {
         var files = new ArrayList<LogFile>();
         for (String name : Objects.requireNonNullElse(userVar.toFile().list(), new String[0])) {
-            if (name.endsWith(".log")) {
+            if (name.endsWith(".log") && !isImportLog(name)) {
                 File file = userVar.resolve(name).toFile();
                 if (Files.isRegularFile(file.toPath(), LinkOption.NOFOLLOW_LINKS)) {
                     files.add(
@@ -309,6 +316,10 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment, b
             }
         }
         return files;
+    }
+
+    private boolean isImportLog(String name) {
+        return name.startsWith("import-") && User.isSelfContained(environment);
     }
 
     /** The newest files, oldest first. */

@@ -29,6 +29,21 @@ class ApplicationLogTest {
     }
 
     @Test
+    void only_a_self_contained_module_has_the_script_and_hides_its_import() throws IOException {
+        ModuleHome module = log().home();
+        Path script = Files.createDirectories(module.userBin()).resolve(ApplicationLog.SCRIPT);
+        Files.createSymbolicLink(script, Path.of("/bin/echo"));
+        Path copy = Files.createDirectories(module.userVar()).resolve("import-copy.log");
+        Files.writeString(copy, "copied\n");
+        assertThat(new ApplicationLog(module, Map.of()).tail(1))
+                .extracting(Log::source)
+                .containsExactly(copy.toRealPath().toString());
+        assertThat(new ApplicationLog(module, Map.of("SELF_CONTAINED", "yes")).tail(1))
+                .extracting(Log::source)
+                .containsExactly(ApplicationLog.SCRIPT);
+    }
+
+    @Test
     void a_linked_directory_is_not_read() throws IOException {
         Files.writeString(logs.resolve("auth.log"), "private\n");
         Path link = Files.createSymbolicLink(logs.resolve("link"), logs);

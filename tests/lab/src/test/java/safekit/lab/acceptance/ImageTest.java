@@ -225,7 +225,14 @@ class ImageTest extends OnTwoNodes {
     @Test
     @Order(8)
     void a_self_contained_application_has_its_own_mounts_accounts_and_shell() {
+        pair.bothStopped();
+        for (Node node : pair.nodes()) {
+            node.script("shell", "#!/bin/sh\n");
+            node.script("report", "#!/bin/sh\n");
+        }
+        configure("image=\"160M\"");
         assertThat(node1.safekit("shell", "-m", "notes").err()).contains("has no shell");
+        assertThat(node1.attempt("status", "-o", "json").out()).doesNotContain("\"workload\"");
         selfContained();
         sh(
                 node1,
@@ -241,6 +248,9 @@ class ImageTest extends OnTwoNodes {
                         "echo typed | safekit/safekit shell -m notes sh -c 'cat; echo \"$NOTES_PORT $0\"; exit 7' \"it's -m\"");
         assertThat(shell.out()).isEqualTo("typed\n" + NotesModule.PORT + " it's -m\n");
         assertThat(shell.exit()).isEqualTo(7);
+        assertThat(node1.safekit("module", "shell-command", "-m", "notes").out())
+                .contains("export NOTES_PORT=")
+                .endsWith("/bin/shell\n");
         Outcome refused = node2.safekit("shell", "-m", "notes", "--", "true");
         assertThat(refused.err()).contains("runs on node1");
         assertThat(refused.exit()).isEqualTo(125);

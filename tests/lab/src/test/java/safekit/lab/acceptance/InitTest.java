@@ -238,11 +238,47 @@ class InitTest {
 
             node1.sh("rm hang-copy").orThrow();
             String asked = dialog(node1, init + "--start", "", "yes").orThrow().out();
-            assertThat(asked).containsSubsequence("plan of app", "[yes]", "copy of", "handover of");
+            assertThat(asked)
+                    .containsSubsequence(
+                            "plan of app",
+                            "[yes]",
+                            "job cancel",
+                            "copy of",
+                            "job cancel",
+                            "handover of");
             assertThat(actions(node1)).containsExactly("plan", "copy", "handover");
             node2.becomes("SECOND Ready");
             assertThat(node1.sh("cat images/app/file").out()).isEqualTo("old\n");
         }
+    }
+
+    /** Cancels the second node's job, and then the handover with the command that was shown. */
+    private static void cancelHandover(Node node1, Node node2) {
+        node1.sh("echo hanging >hang-handover").orThrow();
+        String start = node2.safe() + "/safekit module start -m app";
+        node2.host().launch(node2.host().disk().resolve("start.out"), "sh", "-c", start);
+        Await.until(
+                "the handover runs",
+                PATIENCE,
+                () -> node2.sh("grep -qx hanging start.out").succeeded());
+        String job = "$(safekit job list | awk '/module start/ && /running/ { print $1 }')";
+        assertThat(
+                        paste(
+                                        node2,
+                                        "job="
+                                                + job
+                                                + "; safekit job cancel $job; safekit job wait $job 2>&1")
+                                .out())
+                .contains("safekit -H node1 job list");
+        String cancel =
+                node2.sh("grep -o 'safekit -H node1 job cancel [0-9]*' start.out")
+                        .orThrow()
+                        .out()
+                        .strip();
+        paste(node2, cancel).orThrow();
+        assertThat(paste(node2, cancel.replace("cancel", "wait")).exit()).isEqualTo(1);
+        assertThat(node1.host().processes("hang-handover")).isEmpty();
+        node1.sh("rm hang-handover").orThrow();
     }
 
     @Test
@@ -259,6 +295,8 @@ class InitTest {
             hangingCopy(servers, node1);
             assertThat(node1.sh("cat init.out").out()).doesNotContain("Warning");
             node1.killDaemon();
+            assertThat(node2.attempt("prim").exit()).isEqualTo(1);
+            assertThat(node2.attempt("primforce").exit()).isEqualTo(1);
             node1.boot();
             node1.start().becomes("WAIT NotReady");
 
@@ -280,6 +318,7 @@ class InitTest {
 
             node1.sh("rm fail-handover; echo new >source/file").orThrow();
             node2.sh("ip address delete " + address).orThrow();
+            cancelHandover(node1, node2);
             assertThat(paste(node2, start).orThrow().out()).contains("handover of app");
             node2.becomes("SECOND Ready").swap().becomes("PRIM Ready");
             assertThat(node2.sh("cat images/app/file").out()).isEqualTo("new\n");

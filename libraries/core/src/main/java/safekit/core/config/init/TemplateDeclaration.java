@@ -1,10 +1,12 @@
 package safekit.core.config.init;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import safekit.core.config.Findings;
 import safekit.core.config.Parsed;
 import safekit.core.config.module.FilledTemplate;
+import safekit.core.config.module.application.User;
 import safekit.core.config.xml.ElementReader;
 import safekit.core.config.xml.XmlElement;
 import safekit.core.config.xml.XmlReader;
@@ -45,6 +47,18 @@ public record TemplateDeclaration(
                         .filter(name -> FilledTemplate.has(userconfig, name))
                         .map(TemplateParameter::required)
                         .toList());
+    }
+
+    /** Whether a template's userconfig.xml, whose macros have no values yet, sets that variable. */
+    public static boolean isSelfContained(String userconfig) {
+        return XmlReader.read(userconfig, new Findings("userconfig.xml")).stream()
+                .flatMap(safe -> safe.children("service").stream())
+                .flatMap(service -> service.children("user").stream())
+                .flatMap(user -> user.children("var").stream())
+                .anyMatch(
+                        each ->
+                                User.isSelfContained(
+                                        Map.of(each.value("name"), each.value("value"))));
     }
 
     public boolean isImplicit() {

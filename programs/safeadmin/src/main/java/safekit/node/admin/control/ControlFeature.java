@@ -12,7 +12,8 @@ import safekit.node.problem.ProblemBoard;
 /**
  * Starts, stops and switches over modules.
  *
- * @param beforePrim runs in an accepted {@code prim}, before the module process gets it
+ * @param beforePrim runs in an accepted {@code prim} or {@code primforce}, before the module
+ *     process gets it
  */
 public record ControlFeature(
         DaemonContext context,

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -16,6 +17,7 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.control.ControlPlan;
+import safekit.api.job.JobSummary;
 import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
@@ -142,10 +144,14 @@ public record NodeControl(DaemonContext context, Call call) {
         }
         Request request = call.request(step.with(Common.USER, call.author() + "@" + own));
         var end = new CompletableFuture<Boolean>();
-        boolean reportsProgress = step.operation().equals(ControlOperations.PRIM);
-        Consumer<Output> shown = reportsProgress ? NodeSession.relay(call) : _ -> {};
+        boolean isPrim = step.operation().equals(ControlOperations.PRIM);
+        Consumer<Output> shown = isPrim ? NodeSession.relay(call) : _ -> {};
         try {
             await(Threads.call("command for " + node, () -> send(node, request, end, shown)));
+        } catch (CommandFailed failed) {
+            throw isPrim && failed.problem().code() == Code.CANCELLED
+                    ? primContinues(node)
+                    : failed;
         } finally {
             end.complete(true);
         }
@@ -177,6 +183,17 @@ public record NodeControl(DaemonContext context, Call call) {
         throw cancelled();
     }
 
+    /** That node runs it as a job of its own, which can take hours with an import. */
+    private static CommandFailed primContinues(String node) {
+        return new CommandFailed(
+                        Code.CANCELLED,
+                        "its start as primary continues, including the handover of an import")
+                .because("only the job on the calling node was cancelled")
+                .advise(
+                        "find the job prim with %s, and cancel it there too",
+                        "safekit -H %s job list".formatted(node));
+    }
+
     private static CommandFailed cancelled() {
         return new CommandFailed(Code.CANCELLED, "the job was cancelled");
     }
@@ -186,6 +203,11 @@ public record NodeControl(DaemonContext context, Call call) {
         @Override
         public boolean isAbandoned() {
             return target.isCancelled();
+        }
+
+        @Override
+        public @Nullable JobSummary job() {
+            return target.job();
         }
     }
 }

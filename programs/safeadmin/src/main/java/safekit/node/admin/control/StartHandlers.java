@@ -86,7 +86,7 @@ record StartHandlers(
             }
         }
         context.stops().awaitEnd(name, command.name(), call);
-        if (command == Command.prim) {
+        if (command == Command.prim || command == Command.primforce) {
             beforePrim.run(call);
         }
         new Transition(context, records, call).expect(DisplayState::isReady);

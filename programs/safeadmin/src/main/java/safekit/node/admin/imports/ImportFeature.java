@@ -14,11 +14,13 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.ReplicationOperations;
 import safekit.api.control.ControlPlan;
+import safekit.api.job.JobSummary;
 import safekit.core.base.ModuleState;
 import safekit.core.config.Finding;
 import safekit.core.config.IpAddress;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Arbiter;
+import safekit.core.config.module.replication.Image;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.PendingImport;
@@ -61,11 +63,16 @@ public final class ImportFeature implements Feature {
     private List<Problem> problems() throws IOException {
         var problems = new ArrayList<Problem>();
         for (String name : context.modules().configured()) {
-            if (copying.contains(name) || (isPending(name) && isIdle(name))) {
+            if (copying.contains(name) || (isPending(name) && imports(name) && isIdle(name))) {
                 problems.add(PendingImport.problem(name, copying.contains(name)));
             }
         }
         return problems;
+    }
+
+    private boolean imports(String name) {
+        return Scripts.find(context.home().module(name).userBin(), ImportScript.NAME) != null
+                && context.modules().isSelfContained(name);
     }
 
     private boolean isPending(String name) {
@@ -88,6 +95,7 @@ public final class ImportFeature implements Feature {
 
     /** Fills the image of a new module. After a failure, removes what has been copied. */
     public void copy(String name, Call call) throws IOException, CommandFailed {
+        explainCancel(call);
         try {
             run(name, "copy", call, call::isCancelled);
         } catch (IOException | CommandFailed failed) {
@@ -100,14 +108,15 @@ public final class ImportFeature implements Feature {
         }
     }
 
-    /** Prepares a {@code prim}: takes over from the source if this node's import is pending. */
+    /**
+     * Refuses a first primary without the imported data. In a {@code prim}, hands a pending import
+     * over.
+     */
     public void handOver(Call call) throws IOException, CommandFailed {
         ModuleHome module = context.configured(call);
         String name = module.name();
         // A promotion must not wait for the nodes of a lost site.
-        if (Scripts.find(module.userBin(), ImportScript.NAME) == null
-                || Files.exists(module.replicaSite())
-                || !isIdle(name)) {
+        if (!imports(name) || Files.exists(module.replicaSite()) || !isIdle(name)) {
             return;
         }
         if (copying.contains(name)) {
@@ -119,8 +128,12 @@ public final class ImportFeature implements Feature {
         if (!isPending(name)) {
             if (hasNeverRun(module)) {
                 ControlPlan.requireNoImportElsewhere(own, nodes.situation());
+                requireImage(name, own);
             }
             return;
+        }
+        if (call.operation().equals(ControlOperations.PRIMFORCE)) {
+            return; // It needs no other node. start_prim fails unless the handover has completed.
         }
         boots.prepare(name);
         ControlPlan.Situation known = nodes.situation();
@@ -130,12 +143,27 @@ public final class ImportFeature implements Feature {
         var _ = context.handlers().invoke(ControlOperations.STOP, name, call);
         context.stops().awaitEnd(name, "prim", call);
         var _ = context.handlers().invoke(ReplicationOperations.RFS_OPEN, name, call);
+        explainCancel(call);
         try {
             run(name, "handover", call, call::isCancelled);
         } catch (CommandFailed failed) {
             throw failed.advise(
                     "The module was not started. To try again: %s",
                     "safekit module start -m " + name);
+        }
+    }
+
+    /** An empty primary would later replace the import. A restore leaves an image, and passes. */
+    private void requireImage(String name, String own) throws IOException, CommandFailed {
+        if (config(name).images().stream()
+                .anyMatch(each -> Files.notExists(Path.of(each.directory(), Image.FILE)))) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "%s cannot be the first primary of %s".formatted(own, name))
+                    .because("it has neither imported nor restored the module's data")
+                    .advise(
+                            "start the node that has the data, then run %s",
+                            "safekit module start -m " + name);
         }
     }
 
@@ -173,6 +201,16 @@ public final class ImportFeature implements Feature {
                             Code.CONFLICT, "the source of %s cannot be handed over".formatted(name))
                     .because(String.join("; ", obstacles))
                     .advise("fix that, then run %s", "safekit module start -m " + name);
+        }
+    }
+
+    /** Names the node, because the user may have started the command on the other one. */
+    private void explainCancel(Call call) throws CommandFailed {
+        JobSummary job = call.job();
+        if (job != null) {
+            call.step(
+                    "Ctrl-C only detaches from the import. To cancel it: safekit -H %s job cancel %d"
+                            .formatted(context.cluster().required().ownNode(), job.id()));
         }
     }
 

@@ -79,10 +79,7 @@ public record LogHandlers(DaemonContext context, Records records) {
                                             call.get(MonitoringOperations.ONLY_SERVICE)));
         }
         var logs = new ArrayList<>(log.tail(call.get(MonitoringOperations.LINES)));
-        String unmounted =
-                Scripts.find(module.userBin(), ApplicationLog.SCRIPT) == null
-                        ? null
-                        : unmountedImage(config);
+        String unmounted = log.hasScript() ? unmountedImage(config) : null;
         if (unmounted != null) {
             // That explains why the script has found nothing.
             logs.removeIf(

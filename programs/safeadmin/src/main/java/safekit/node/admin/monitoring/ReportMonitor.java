@@ -59,7 +59,8 @@ final class ReportMonitor implements ProblemBoard.Source {
     }
 
     boolean hasScript(String module) {
-        return Scripts.find(context.home().module(module).userBin(), SCRIPT) != null;
+        return Scripts.find(context.home().module(module).userBin(), SCRIPT) != null
+                && context.modules().isSelfContained(module);
     }
 
     @Override

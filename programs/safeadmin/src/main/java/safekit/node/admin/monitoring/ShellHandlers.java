@@ -35,9 +35,10 @@ record ShellHandlers(DaemonContext context, StatusHandlers status) {
         String name = module.name();
         User user = context.modules().requiredConfig(name).user();
         Path script = Scripts.find(module.userBin(), "shell");
-        if (user == null || script == null) {
+        if (user == null || !user.isSelfContained() || script == null) {
             throw new CommandFailed(Code.NOT_FOUND, "the module %s has no shell".formatted(name))
-                    .because("it has no script bin/shell, which a module of server.safe has");
+                    .because(
+                            "that needs SELF_CONTAINED and the script bin/shell, which a module of server.safe has");
         }
         if (!context.states().of(name).state().serves()) {
             throw notHere(name);

@@ -190,7 +190,7 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
                 "give one --address for each virtual IP address of %s, which has %d, or --address none"
                         .formatted(plan.module(), count));
         CommandFailed.require(
-                plan.addresses().size() == count || !ownsItsAddress(module),
+                plan.addresses().size() == count || !ownsItsAddress(module, config),
                 "%s is a whole server, which cannot share the address of %s: give an unused one with --address"
                         .formatted(plan.module(), plan.node()));
         for (String address : plan.addresses()) {
@@ -212,8 +212,8 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
     }
 
     /** A module with a shell runs a system of its own, which gets all ports of its address. */
-    private static boolean ownsItsAddress(ModuleHome module) {
-        return Scripts.find(module.userBin(), "shell") != null;
+    private static boolean ownsItsAddress(ModuleHome module, ModuleConfig config) {
+        return config.isSelfContained() && Scripts.find(module.userBin(), "shell") != null;
     }
 
     /** An older node would keep running the application after a promotion. */

@@ -2,6 +2,7 @@ package safekit.core.config.module.application;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import safekit.core.config.Word;
 import safekit.core.config.xml.Child;
@@ -60,6 +61,12 @@ public record User(
     /** Whether the application depends on none of the node's packages, accounts and files. */
     public boolean isSelfContained() {
         return words(SELF_CONTAINED).equals(List.of("yes"));
+    }
+
+    /** The same, for the scripts' environment. */
+    public static boolean isSelfContained(Map<String, String> environment) {
+        return ScriptReader.words(environment.getOrDefault(SELF_CONTAINED, ""))
+                .equals(List.of("yes"));
     }
 
     /** Whether clients are served without this monitored service. */

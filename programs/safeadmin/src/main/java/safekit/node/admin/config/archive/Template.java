@@ -56,6 +56,7 @@ public record Template(Path archive, String userconfig, TemplateDeclaration decl
     /** Whether it copies a running source into the module before the first start. */
     public boolean imports() throws IOException, CommandFailed {
         return !declaration.isImplicit()
+                && TemplateDeclaration.isSelfContained(userconfig)
                 && ModuleArchive.file(archive, Path.of("bin/import")) != null;
     }
 

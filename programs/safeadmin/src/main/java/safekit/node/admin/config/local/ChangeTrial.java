@@ -100,7 +100,8 @@ public final class ChangeTrial {
 
     /** Its source may still have the address. That is checked by init, and before the handover. */
     private boolean isNewImport() throws IOException {
-        return !context.modules().isConfigured(module)
+        return change.next().isSelfContained()
+                && !context.modules().isConfigured(module)
                 && Scripts.find(context.home().module(module).current().resolve("bin"), "import")
                         != null;
     }

@@ -147,6 +147,12 @@ public record Modules(Home home) {
         }
     }
 
+    /** Whether its scripts import, report, shell and application_log are meant for SafeKit. */
+    public boolean isSelfContained(String name) {
+        ModuleConfig config = readable(name);
+        return config != null && config.isSelfContained();
+    }
+
     /** When the module was last configured, in seconds since 1970. */
     public static long configuredAt(ModuleHome module) throws IOException {
         return Files.getLastModifiedTime(module.safeconf()).toMillis() / 1000;
