@@ -72,7 +72,19 @@ await_boot() { # host
     await 180 on "$1" systemctl is-active multi-user.target
 }
 init_of() { cut -d ' ' -f 1 "/proc/${machine[$1]}/task/${machine[$1]}/children"; } # host: its process 1
-cut_power() { kill -KILL "$(init_of "$1")"; }
+# The last process of a host unmounts its file systems. If that is the one that serves an image, it waits for
+# itself, so the host's FUSE connections are aborted then. They are opened first, because their numbers are reused.
+cut_power() { # host
+    # shellcheck disable=SC2016 # the inner shell expands them
+    unshare --mount bash -c 'mount -t fusectl fusectl /mnt && cd /mnt || exit
+        connections=()
+        for number in $(sed -n "s/^[0-9]* [0-9]* 0:\([0-9]*\) .* - fuse\.safekit .*/\1/p" "/proc/$0/mountinfo"); do
+            exec {abort}>"$number/abort" && connections+=("$abort")
+        done
+        kill -KILL "$0" || exit
+        { timeout 5 tail -f -s 0.1 --pid="$0" /dev/null || for abort in "${connections[@]}"; do echo 1 >&"$abort"; done; } &>/dev/null &
+    ' "$(init_of "$1")"
+}
 await_off() { # host, optional timeout. A container also ends when it reboots.
     await "${2:-400}" test ! -e "/proc/${machine[$1]}/fd/0"
     wait "${machine[$1]}" || true
