@@ -50,10 +50,16 @@ record StopHandlers(DaemonContext context, BootStarts boots, Records records) {
             }
             throw e;
         }
-        if (process != null) {
-            process.preventRestart(false);
-            transition.expectExit(process);
+        if (process == null) {
+            return;
         }
+        if (call.isAutomatic()) {
+            // Recovery may turn a script's stop into a restart. The next life check tells.
+            process.setStopsByItself(true);
+        } else {
+            process.preventRestart(false);
+        }
+        transition.expectExit(process);
     }
 
     /** Asks the process to stop, and kills it if it does not exit in time. */

@@ -239,7 +239,7 @@ public final class SupervisedProcess {
     }
 
     /** Reported with each life check; true for example after too many restarts. */
-    void setStopsByItself(boolean stops) {
+    public void setStopsByItself(boolean stops) {
         stopsByItself = stops;
     }
 
