@@ -46,7 +46,13 @@ record ServiceChecks(CheckedModule module, NodeFacts reference, List<NodeFacts> 
         }
         pairwise(Topic.PACKAGES, this::packages, phrase("ok.packages"), packages);
         var files = new CheckLog(Check.CONFIGURATION, results);
-        pairwise(Topic.CONFIGURATION, this::configuration, phrase("ok.configuration"), files);
+        // The comparison with the standby looks at more files. Once that is settled, this one
+        // counts.
+        if (nodes.stream()
+                .flatMap(node -> node.all(Fact.Risk.class).stream())
+                .noneMatch(risk -> risk.problem().code() == ProblemCode.STANDBY_DIFFERS)) {
+            pairwise(Topic.CONFIGURATION, this::configuration, phrase("ok.configuration"), files);
+        }
     }
 
     private static void brokenPackages(NodeFacts node, CheckLog log) {
