@@ -8,13 +8,18 @@ import safekit.core.config.module.replication.Paths;
 /** Tells an application's data from its logs, caches and runtime files, by their paths. */
 public final class DataFiles {
     private static final Pattern TEMPORARY =
-            Pattern.compile("^/(tmp|run|dev|proc|sys|var/(tmp|lock|cache|crash))/");
+            Pattern.compile("^/(tmp|run|dev|proc|sys|var/(tmp|lock|crash))/");
 
-    /** What the system's own tools write when an application or its scripts call them. */
+    /**
+     * What the system's own tools write when an application or its scripts call them, and the
+     * caches of servers whose templates name all their data.
+     */
     private static final Pattern SYSTEM =
             Pattern.compile(
                     "^/(etc/(systemd|libvirt|cni)|var/spool/(cron|exim4|postfix/maildrop)"
                             + "|var/lib/(alternatives|apt|dnf|dpkg|rpm|sss|sudo|ucf)"
+                            + "|var/cache/(apparmor|apt|debconf|dnf|fontconfig|ldconfig|man|nscd|yum)"
+                            + "|var/cache/(apache2|containers|httpd|libvirt|nginx|samba)"
                             + "|var/lib/(systemd|cni|containerd|nfs|nginx|php|libvirt/qemu/domain-[^/]+))/"
                             + "|(^/var/lib/docker|/containers/storage)/(?!volumes/[^/]+/_data/)"
                             + "|/(libpod|overlay2|overlay-(containers|images|layers))/");
@@ -31,7 +36,7 @@ public final class DataFiles {
 
     private static final Pattern DISPOSABLE =
             Pattern.compile(
-                    "/(te?mp|\\.?cache|__pycache__)/|/lock$|/core(\\.\\d+)?$|\\.(pid|lock|lck|tmp|out|err)$",
+                    "(?<!^/var)/(te?mp|\\.?cache|__pycache__)/|/lock$|/core(\\.\\d+)?$|\\.(pid|lock|lck|tmp|out|err)$",
                     Pattern.CASE_INSENSITIVE);
 
     private static final Pattern LOG =
@@ -46,7 +51,7 @@ public final class DataFiles {
     private static final Pattern SHARED =
             Pattern.compile(
                     "/(etc|home(/[^/]+)?|media|mnt|opt|root|srv|usr(/local)?(/(etc|lib|share|var))?"
-                            + "|var(/(lib|local|log|opt|spool|www))?|var/lib/(private|libvirt(/qemu)?)"
+                            + "|var(/(cache|lib|local|log|opt|spool|www))?|var/(cache|lib)/private|var/lib/libvirt(/qemu)?"
                             + "|var/lib/(docker|containers(/storage)?)(/volumes(/[^/]+)?)?)");
 
     /** Trees that belong to the machine, even if a service writes there or has their name. */

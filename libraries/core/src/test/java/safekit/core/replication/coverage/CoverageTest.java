@@ -27,6 +27,7 @@ class CoverageTest {
         "/var/log/mysql/mysql-bin.000012, /var/log/mysql",
         "/opt/kafka/logs/orders-0/00000000000000000000.log, /opt/kafka",
         "/srv/shop/catalog, /srv/shop",
+        "/var/cache/bind/shop.zone.jnl, /var/cache/bind",
         "/etc/shop.conf, /etc/shop.conf"
     })
     void data_is_reported_with_its_location(String file, String location) {
@@ -43,6 +44,7 @@ class CoverageTest {
                 "/srv/data/table",
                 "/tmp/mysql-bin.000001",
                 "/var/cache/samba/printing.tdb",
+                "/var/cache/apt/pkgcache.bin",
                 "/var/log/samba/log.smbd",
                 "/opt/tomcat/logs/catalina",
                 "/opt/shop/access_log",

@@ -244,6 +244,7 @@ public final class ComparisonMonitor {
                                         covered.stream().filter(each -> !own.contains(each)))
                                 .toList());
         survey.add(services, paths);
+        survey.addPackagedSettings();
         return survey.result().compared();
     }
 }

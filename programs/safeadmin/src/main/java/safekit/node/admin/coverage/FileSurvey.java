@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import safekit.core.config.module.replication.Paths;
@@ -74,6 +75,7 @@ public final class FileSurvey {
     private final Map<PathAccount, Set<Integer>> groups = new HashMap<>();
     private final Set<String> named = new LinkedHashSet<>();
     private final Set<String> files = new LinkedHashSet<>();
+    private final Set<String> jobScripts = new LinkedHashSet<>();
     private final Set<String> directories = new TreeSet<>();
     private final Map<String, String> directoryOwners = new TreeMap<>();
 
@@ -108,6 +110,43 @@ public final class FileSurvey {
                 ServiceFiles.of(
                         services.stream().filter(each -> !each.endsWith(".timer")).toList()));
         paths.forEach(each -> open.add(NamedPath.byRoot(each)));
+        followAll();
+    }
+
+    /**
+     * Adds the directories in /etc that only the packages of the files found so far supply. A
+     * program reads its settings there without naming them, as PHP does in Apache.
+     */
+    public void addPackagedSettings() throws IOException {
+        Set<String> packages =
+                PackagedFiles.withoutBaseSystem(
+                        PackagedFiles.owners(named).entrySet().stream()
+                                .filter(each -> accepted.contains(each.getKey()))
+                                .filter(each -> !UsedFiles.isSharedLibrary(each.getKey()))
+                                .map(each -> each.getValue().name())
+                                .collect(Collectors.toSet()));
+        // Another server, such as the one behind sendmail, belongs to its node.
+        Map<String, Set<String>> units =
+                PackagedFiles.shippers(
+                        path ->
+                                path.startsWith("/usr/lib/systemd/system/")
+                                        && path.endsWith(".service"));
+        var servers = new HashSet<String>();
+        units.values().forEach(servers::addAll);
+        named.forEach(each -> servers.removeAll(units.getOrDefault(each, Set.of())));
+        packages.removeAll(servers);
+        PackagedFiles.shippers(path -> path.startsWith("/etc/") && !path.contains("-available/"))
+                .forEach(
+                        (path, shippers) -> {
+                            if (packages.containsAll(shippers)
+                                    && Files.isDirectory(Path.of(path))) {
+                                open.add(NamedPath.byRoot(path));
+                            }
+                        });
+        followAll();
+    }
+
+    private void followAll() throws IOException {
         while (!open.isEmpty()) {
             NamedPath next = open.remove();
             try {
@@ -138,7 +177,16 @@ public final class FileSurvey {
                 && Files.isRegularFile(file)
                 && (Files.isExecutable(file)
                         || job.path().matches("/etc/.*|.*\\.(sh|php|py|pl|rb|js|jar)"))) {
-            boolean _ = addFile(job.leadingTo(PathAccount.resolve(file)));
+            NamedPath program = job.leadingTo(PathAccount.resolve(file));
+            if (addFile(program) && !program.withheld() && Files.size(file) <= MAX_SETTINGS_BYTES) {
+                String text =
+                        new String(
+                                PinnedPath.read(Path.of(program.path()), MAX_SETTINGS_BYTES),
+                                StandardCharsets.UTF_8);
+                if (text.startsWith("#!")) {
+                    jobScripts.add(text);
+                }
+            }
         }
     }
 
@@ -162,6 +210,11 @@ public final class FileSurvey {
             }
         }
         return true;
+    }
+
+    /** The texts of the scripts that its jobs run. */
+    public List<String> jobScripts() {
+        return List.copyOf(jobScripts);
     }
 
     /** Those that the application uses as a whole. */

@@ -12,11 +12,15 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import safekit.linux.file.PinnedPath;
@@ -24,10 +28,14 @@ import safekit.linux.process.Program;
 import safekit.node.admin.platform.module.OptionalFiles;
 
 /** Looks files up in the database of dpkg or rpm, which can be larger than our heap. */
-final class PackagedFiles {
+public final class PackagedFiles {
     private static final Path DPKG = Path.of("/var/lib/dpkg/info");
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Pattern CONFFILE = Pattern.compile(" (/.*) (\\p{XDigit}{32})");
+
+    /** rpm has no priorities. */
+    private static final Pattern BASE_SYSTEM =
+            Pattern.compile("bash|filesystem|setup|(coreutils|glibc|openssl|systemd|util-linux).*");
 
     private static final int MAX_CONFFILE_BYTES = 4 << 20;
 
@@ -38,26 +46,9 @@ final class PackagedFiles {
     /** The owners of those paths that have one. */
     static Map<String, Owner> owners(Set<String> paths) throws IOException {
         var owners = new HashMap<String, Owner>();
+        eachFile((name, path, latest) -> add(owners, paths, path, name, latest));
         if (Files.notExists(DPKG)) {
-            rpm(
-                    "[%{=NAME} %{FILEMTIMES} %{FILENAMES}\\n]",
-                    line -> {
-                        String[] fields = line.split(" ", 3);
-                        if (fields.length == 3 && fields[1].matches("\\d+")) {
-                            add(
-                                    owners,
-                                    paths,
-                                    fields[2],
-                                    fields[0],
-                                    Long.parseLong(fields[1]) * 1000);
-                        }
-                    });
             return owners;
-        }
-        for (Path list : OptionalFiles.list(DPKG, "*.list")) {
-            String name = nameOf(list);
-            long installed = list.toFile().lastModified();
-            eachLine(list, path -> add(owners, paths, path, name, installed));
         }
         // The edit of a conffile outlasts upgrades, and so may be older than its package.
         var digests = new HashMap<String, String>();
@@ -76,9 +67,66 @@ final class PackagedFiles {
         return owners;
     }
 
-    /**
-     * @param latest the latest time that the package can have given the file
-     */
+    private interface Visitor {
+        /**
+         * @param latest the latest time that the package can have given the file
+         */
+        void visit(String name, String path, long latest);
+    }
+
+    private static void eachFile(Visitor visitor) throws IOException {
+        if (Files.notExists(DPKG)) {
+            rpm(
+                    "[%{=NAME} %{FILEMTIMES} %{FILENAMES}\\n]",
+                    line -> {
+                        String[] fields = line.split(" ", 3);
+                        if (fields.length == 3 && fields[1].matches("\\d+")) {
+                            visitor.visit(fields[0], fields[2], Long.parseLong(fields[1]) * 1000);
+                        }
+                    });
+        }
+        for (Path list : OptionalFiles.list(DPKG, "*.list")) {
+            String name = nameOf(list);
+            long installed = list.toFile().lastModified();
+            eachLine(list, path -> visitor.visit(name, path, installed));
+        }
+    }
+
+    /** The packages that list each of the wanted paths. Many can share a directory. */
+    public static Map<String, Set<String>> shippers(Predicate<String> isWanted) throws IOException {
+        var shippers = new TreeMap<String, Set<String>>();
+        eachFile(
+                (name, path, _) -> {
+                    // With a merged /usr, a package may list /usr/lib as /lib.
+                    String real = path.startsWith("/lib/") ? "/usr" + path : path;
+                    if (isWanted.test(real)) {
+                        shippers.computeIfAbsent(real, _ -> new HashSet<>()).add(name);
+                    }
+                });
+        return shippers;
+    }
+
+    /** Those that every machine has, so that using one says nothing about an application. */
+    static Set<String> withoutBaseSystem(Set<String> names) throws IOException {
+        var others = new TreeSet<>(names);
+        others.removeIf(BASE_SYSTEM.asMatchPredicate());
+        Path status = DPKG.resolveSibling("status");
+        if (Files.exists(status)) {
+            var current = new StringBuilder();
+            eachLine(
+                    status,
+                    line -> {
+                        if (line.startsWith("Package: ")) {
+                            current.replace(0, current.length(), line.substring(9));
+                        } else if (line.startsWith("Priority: ")
+                                && line.matches("Priority: (required|important|standard)")) {
+                            others.remove(current.toString());
+                        }
+                    });
+        }
+        return others;
+    }
+
     private static void add(
             Map<String, Owner> owners, Set<String> wanted, String path, String name, long latest) {
         // With a merged /usr, a package may list /usr/lib as /lib.

@@ -64,7 +64,7 @@ public record StandbyFiles(DaemonContext context) {
 
     /**
      * Those of this node's files that the peer lacks or has in another version, and likewise the
-     * packages that it lacks.
+     * packages that it lacks. A path that ends with a slash only has to be a directory.
      */
     public List<String> differing(String peer, List<String> items)
             throws IOException, CommandFailed {
@@ -100,10 +100,13 @@ public record StandbyFiles(DaemonContext context) {
                         : PackagedFiles.installed();
         var digests = new ArrayList<String>();
         for (String item : items) {
-            digests.add(
-                    item.startsWith("/")
-                            ? digest(Path.of(item))
-                            : installed.contains(item) ? item : ABSENT);
+            if (!item.startsWith("/")) {
+                digests.add(installed.contains(item) ? item : ABSENT);
+            } else if (item.endsWith("/")) {
+                digests.add(Files.isDirectory(Path.of(item)) ? "directory" : ABSENT);
+            } else {
+                digests.add(digest(Path.of(item)));
+            }
         }
         return digests;
     }
