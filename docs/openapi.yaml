@@ -4865,7 +4865,7 @@ paths:
       tags:
       - modules
       summary: Create a module on all its nodes, and a cluster if there is none
-      description: It asks for whatever is not given as an option and checks each answer on all nodes. It replaces no module, but a template may adjust the settings of its application. At the end it offers to start the module.
+      description: It asks for whatever is not given as an option and checks everything on all nodes before it changes anything. It replaces no module, but a template may adjust the settings of its application. At the end it offers to start the module; until then, the application runs as before.
       x-role: Admin
       x-operation: init
       x-command: safekit init
@@ -11969,9 +11969,14 @@ components:
           type: boolean
         connection:
           type: string
+        errors:
+          type: array
+          items:
+            type: string
       required:
       - notes
       - declined
+      - errors
     InitQuestions:
       type: object
       properties:

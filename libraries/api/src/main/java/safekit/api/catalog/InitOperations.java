@@ -143,6 +143,12 @@ public final class InitOperations {
     /** The virtual IP address may be in use, because the source of an import gives it up. */
     public static final Parameter<Boolean> ADOPTED = Parameter.flag("adopted");
 
+    /** The arguments of {@code setids}. */
+    public static final Parameter<List<String>> IDS = Parameter.list("ids");
+
+    /** Takes back what the same operation has done. */
+    public static final Parameter<Boolean> UNDO = Parameter.flag("undo");
+
     private static final Parameter<?>[] ANSWERS = {
         MODULE,
         FILE,
@@ -170,7 +176,7 @@ public final class InitOperations {
             SUBJECT.action("init", Role.ADMIN, InitOutcome.class)
                     .summary("create a module on all its nodes, and a cluster if there is none")
                     .description(
-                            "It asks for whatever is not given as an option and checks each answer on all nodes. It replaces no module, but a template may adjust the settings of its application. At the end it offers to start the module.")
+                            "It asks for whatever is not given as an option and checks everything on all nodes before it changes anything. It replaces no module, but a template may adjust the settings of its application. At the end it offers to start the module; until then, the application runs as before.")
                     .with(ANSWERS)
                     .with(BucketOptions.ALL)
                     .with(
@@ -234,8 +240,28 @@ public final class InitOperations {
 
     public static final Operation<NodeData> COUNT_DATA =
             SUBJECT.peerQuery("init data", Role.ADMIN, NodeData.class)
-                    .summary("count the files in a module's replicated directories")
-                    .with(Common.MODULE)
+                    .summary("count the files in a module's replicated directories, or in these")
+                    .with(Common.MODULE, DIRECTORIES)
+                    .add();
+
+    public static final Operation<Done> CHECK_IDS =
+            SUBJECT.unauditedPeerAction("init check-ids")
+                    .summary("fail if giving accounts these ids would disturb other services")
+                    .with(IDS, SERVICES)
+                    .add();
+
+    public static final Operation<Done> SET_IDS =
+            SUBJECT.action("init ids", Role.ADMIN)
+                    .summary("give accounts these ids, unless that disturbs other services")
+                    .with(IDS, SERVICES)
+                    .is(Trait.PEER)
+                    .add();
+
+    public static final Operation<Done> DEFER_HANDOVER =
+            SUBJECT.action("init defer", Role.ADMIN)
+                    .summary("leave a new module's application to systemd until its first start")
+                    .with(MODULE, UNDO)
+                    .is(Trait.PEER)
                     .add();
 
     public static final Operation<Done> CREATE_DIRECTORY =

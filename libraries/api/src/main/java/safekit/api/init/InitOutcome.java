@@ -13,12 +13,14 @@ import safekit.api.Result;
  * @param declined the administrator has answered the confirmation with no
  * @param connection the command with which a client connects once the module runs, if the template
  *     knows it
+ * @param errors what the health check has found against starting the new module
  */
 public record InitOutcome(
         @Nullable Question question,
         List<String> notes,
         boolean declined,
-        @Nullable String connection)
+        @Nullable String connection,
+        List<String> errors)
         implements Result {
     /**
      * The exit code that stands for a question. The output is then one line each for its key, its
@@ -28,15 +30,20 @@ public record InitOutcome(
     public static final int ASKS = 4;
 
     public static InitOutcome finished(List<String> notes) {
-        return new InitOutcome(null, notes, false, null);
+        return new InitOutcome(null, notes, false, null, List.of());
     }
 
     public static InitOutcome asking(Question question, List<String> notes) {
-        return new InitOutcome(question, notes, false, null);
+        return new InitOutcome(question, notes, false, null, List.of());
     }
 
     public InitOutcome withConnection(String command) {
-        return new InitOutcome(question, notes, declined, command.isEmpty() ? null : command);
+        return new InitOutcome(
+                question, notes, declined, command.isEmpty() ? null : command, errors);
+    }
+
+    public InitOutcome withErrors(List<String> found) {
+        return new InitOutcome(question, notes, declined, connection, found);
     }
 
     @Override

@@ -10,8 +10,8 @@ import safekit.api.Result;
  *
  * @param errors the reason for each answer that does not fit, by the key of its question
  * @param unanswered the keys of the questions that have no answer yet
- * @param plan the lines in which a template that imports a source says what it will do, once all
- *     answers fit. Its objections are the error {@code import}
+ * @param plan what init will do besides creating the module, once all answers fit. Objections to
+ *     that are the errors {@code import}, {@code services} and {@code ids}
  */
 public record InitVerdict(Map<String, String> errors, List<String> unanswered, List<String> plan)
         implements Result {

@@ -39,6 +39,12 @@ public record ObservedService(
         return List.of(service, service.replaceFirst("(?<=.)-(server|daemon)$", ""));
     }
 
+    /** Whether it has no port and no data file open, as when other processes do its work. */
+    public boolean hasNothingOpen() {
+        return listeners.isEmpty()
+                && paths.stream().noneMatch(each -> each.evidence() == Evidence.OPEN_FOR_WRITING);
+    }
+
     /** For a service whose template names its directories, and may check it without a port. */
     public ObservedService describedBy(ServiceDescription template) {
         return new ObservedService(

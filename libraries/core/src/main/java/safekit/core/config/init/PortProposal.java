@@ -3,6 +3,7 @@ package safekit.core.config.init;
 import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.TreeMap;
 import safekit.core.diagnostics.problem.Text;
@@ -22,12 +23,18 @@ public final class PortProposal {
     public static Proposal of(List<ObservedService> services, boolean ipv6) {
         List<String> wildcards = List.of(TcpPort.ANY, ipv6 ? "::" : "0.0.0.0");
         var checked = new TreeMap<Integer, String>();
+        var bound = new HashSet<Integer>();
         var reasons = new ArrayList<Text>();
         for (ObservedService service : services) {
             String name = service.name();
             List<Integer> reachable =
                     service.listeners().stream()
                             .filter(each -> wildcards.contains(each.address()))
+                            .map(TcpPort::port)
+                            .toList();
+            List<Integer> outward =
+                    service.listeners().stream()
+                            .filter(each -> !each.isLoopback())
                             .map(TcpPort::port)
                             .toList();
             for (TcpPort each : service.listeners()) {
@@ -38,8 +45,14 @@ public final class PortProposal {
                     checked.put(each.port(), port);
                     reasons.add(phrase("init.port.open", port, name));
                 } else if (!each.isLoopback()) {
-                    reasons.add(phrase("init.port.bound", each.print(), name));
-                } else if (!reachable.isEmpty()) {
+                    if (bound.add(each.port())) {
+                        reasons.add(phrase("init.port.bound", each.print(), name));
+                    }
+                } else if (outward.contains(each.port())) {
+                    if (checked.putIfAbsent(each.port(), each.print()) == null) {
+                        reasons.add(phrase("init.port.single", each.print()));
+                    }
+                } else if (!outward.isEmpty()) {
                     reasons.add(phrase("init.port.internal", port));
                 } else if (checked.putIfAbsent(each.port(), each.print()) == null) {
                     reasons.add(phrase("init.port.loopback", each.print(), name));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import safekit.core.config.module.replication.Paths;
@@ -61,7 +62,20 @@ public final class ServiceAdvice {
                     "(systemd-|user@|safe(admin|webserver|notif|kit)|dbus|ifup@).*|.*getty.*|sshd?|crond?|atd|r?syslog(-ng)?|chronyd?|ntp\\w*"
                             + "|polkit|auditd|firewalld|NetworkManager|irqbalance|qemu-guest-agent|unattended-upgrades|epmd");
 
+    private static final Pattern CONTAINER_COMMAND =
+            Pattern.compile(
+                    "^[^#]*?(?<![\\w.-])(docker|podman)(-compose\\s|\\s+(-\\S+\\s+(\\S+\\s+)?){0,4}(compose|run|start|pod|kube)\\s)");
+
     private ServiceAdvice() {}
+
+    /** The template that protects the containers that one of these commands starts. */
+    public static Optional<String> containerTemplate(List<String> commands) {
+        return commands.stream()
+                .map(CONTAINER_COMMAND::matcher)
+                .filter(Matcher::find)
+                .map(found -> found.group(1).equals("docker") ? "docker.safe" : "server.safe")
+                .findFirst();
+    }
 
     /** The mirror of the catalog that is made for this service alone. */
     public static Optional<String> template(String service) {

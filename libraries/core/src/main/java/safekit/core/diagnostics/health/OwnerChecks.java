@@ -7,11 +7,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import safekit.core.diagnostics.health.CheckResult.Level;
 import safekit.core.diagnostics.health.Fact.Account;
 import safekit.core.diagnostics.health.Fact.Kind;
-import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
@@ -79,15 +77,34 @@ record OwnerChecks(NodeFacts reference, NodeFacts standby) {
         if (differing.isEmpty()) {
             return;
         }
-        List<Text> accounts = differing.stream().map(this::describe).toList();
-        boolean fatal = differing.stream().anyMatch(this::breaksFailover);
+        IdCorrections corrections = corrections(differing);
+        boolean fatal = corrections.fatal();
         Problem problem =
                 ProblemCode.OWNERS_DIFFER
                         .on(standby.node())
-                        .with("accounts", CheckResult.abridge(accounts, "; "))
+                        .with("accounts", corrections.accounts())
                         .with("effect", fatal ? phrase("owner.fatal") : phrase("owner.harmless"))
-                        .fixedOnNodeBy(command(differing));
+                        .fixedOnNodeBy(corrections.command());
         log.add(fatal ? Level.ERROR : Level.WARN, problem);
+    }
+
+    IdCorrections conflicts() {
+        return corrections(
+                relevantAccounts().stream()
+                        .filter(this::differs)
+                        .filter(
+                                each ->
+                                        counterpart(each).isPresent()
+                                                || standby.account(each.kind(), each.id())
+                                                        .isPresent())
+                        .toList());
+    }
+
+    private IdCorrections corrections(List<Account> differing) {
+        return new IdCorrections(
+                arguments(differing),
+                CheckResult.abridge(differing.stream().map(this::describe).toList(), "; "),
+                differing.stream().anyMatch(this::breaksFailover));
     }
 
     /** The owners of the reference's files and the users of its services, users first. */
@@ -148,7 +165,7 @@ record OwnerChecks(NodeFacts reference, NodeFacts standby) {
                 .orElse(both);
     }
 
-    private String command(List<Account> differing) {
+    private List<String> arguments(List<Account> differing) {
         var arguments = new LinkedHashSet<String>();
         for (Account account : differing) {
             Account group = reference.account(Kind.GROUP, account.primaryGroup()).orElse(null);
@@ -164,9 +181,7 @@ record OwnerChecks(NodeFacts reference, NodeFacts standby) {
             }
         }
         differing.forEach(account -> swapPartner(account).ifPresent(arguments::add));
-        return arguments.stream()
-                .map(CommandText::shellWord)
-                .collect(Collectors.joining(" ", "safekit -r setids ", ""));
+        return List.copyOf(arguments);
     }
 
     /** If the account and another one have each other's ids, the argument for that other one. */

@@ -12,6 +12,7 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.module.Handover;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.DateArgument;
 import safekit.node.admin.platform.operation.Handler;
@@ -130,6 +131,10 @@ record StartHandlers(
         } catch (CommandFailed refused) {
             StartMark.of(module).clear();
             throw refused;
+        }
+        var handover = new Handover(module);
+        if (!handover.isComplete()) {
+            handover.completeIfDue(context.modules(), context.states().of(name).state(), call);
         }
     }
 

@@ -131,7 +131,7 @@ public record HealthChecker(DaemonContext context) {
     }
 
     /** The names and ids of all accounts of this kind that any node has reported. */
-    private static List<String> keys(List<NodeFacts> nodes, Fact.Kind kind) {
+    static List<String> keys(List<NodeFacts> nodes, Fact.Kind kind) {
         var keys = new TreeSet<String>();
         for (NodeFacts node : nodes) {
             node.all(Fact.Account.class).stream()

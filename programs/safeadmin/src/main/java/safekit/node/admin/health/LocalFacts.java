@@ -26,6 +26,7 @@ import safekit.core.diagnostics.health.SetupChecks;
 import safekit.core.diagnostics.notification.Spool;
 import safekit.core.diagnostics.status.Condition;
 import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.module.Handover;
 import safekit.node.admin.platform.module.Requirements;
 import safekit.node.admin.platform.module.SetupScript;
 import safekit.node.admin.platform.operation.TimedTasks;
@@ -116,7 +117,7 @@ public final class LocalFacts {
         }
         topics.put(Topic.VOLUMES, () -> eachDirectory(config, VolumeFacts::of));
         topics.put(Topic.OWNERS, () -> eachDirectory(config, OwnerSample::of));
-        topics.put(Topic.SERVICES, services::units);
+        topics.put(Topic.SERVICES, () -> services.units(new Handover(module).isPending()));
         topics.put(Topic.PACKAGES, () -> packages(config, services, full));
         if (full && SelinuxFacts.areAvailable()) {
             topics.put(Topic.SELINUX, () -> SelinuxFacts.of(applied, module, config));

@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.health.Fact;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ResolvedService;
@@ -57,13 +59,13 @@ final class ServiceFacts {
             return users.isEmpty() || details.contains("DynamicUser=yes") ? "" : users.getFirst();
         }
 
-        Fact toFact(String service) {
+        Fact toFact(String service, boolean mayBeEnabled) {
             return new Fact.Unit(
                     service,
                     unit.id(),
                     worker,
                     unit.properties().getOrDefault("LoadState", ""),
-                    unit.unitFileState().equals("enabled"),
+                    !mayBeEnabled && unit.unitFileState().equals("enabled"),
                     unit.properties().getOrDefault("SubState", "").equals("running"),
                     user());
         }
@@ -75,13 +77,17 @@ final class ServiceFacts {
         this.packages = packages;
     }
 
-    /** The units, the files that their start commands name, and the accounts of their users. */
-    List<Fact> units() throws IOException {
+    /**
+     * The units, the files that their start commands name, and the accounts of their users.
+     *
+     * @param mayBeEnabled whether systemd is still meant to start them at boot
+     */
+    List<Fact> units(boolean mayBeEnabled) throws IOException {
         var facts = new ArrayList<Fact>();
         var users = new TreeSet<String>();
         for (Service service : services()) {
             for (Unit unit : service.units()) {
-                facts.add(unit.toFact(service.name()));
+                facts.add(unit.toFact(service.name(), mayBeEnabled));
                 users.add(unit.user());
                 for (Pattern kind : List.of(PROGRAM, FILE_IN_ETC)) {
                     for (String file : unit.find("ExecStart=", kind)) {
@@ -110,8 +116,12 @@ final class ServiceFacts {
     }
 
     List<Fact> configuration() throws IOException {
-        List<Path> replicated =
-                config.directories().stream().map(each -> Path.of(each.directory())).toList();
+        List<Path> excluded =
+                Stream.concat(
+                                config.directories().stream().map(ReplicatedDirectory::directory),
+                                config.replication().localPaths().stream())
+                        .map(Path::of)
+                        .toList();
         var facts = new ArrayList<Fact>();
         for (Service service : services()) {
             var files = new ArrayList<>(installed(service).configFiles());
@@ -127,7 +137,7 @@ final class ServiceFacts {
                 }
             }
             List<Path> roots = files.stream().map(Path::of).map(ConfigFiles::ownDirectory).toList();
-            facts.addAll(ConfigFiles.of(service.name(), roots, replicated));
+            facts.addAll(ConfigFiles.of(service.name(), roots, excluded));
         }
         return facts;
     }

@@ -11,6 +11,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ import safekit.api.CommandFailed;
 import safekit.core.config.init.DirectoryProposal;
 import safekit.core.config.init.ObservedService;
 import safekit.core.config.init.Proposal;
+import safekit.core.config.init.ServiceAdvice;
 import safekit.core.config.init.ServiceDescription;
 import safekit.core.config.module.replication.Paths;
 import safekit.core.diagnostics.problem.Text;
@@ -29,8 +32,12 @@ import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.file.BinaryFiles;
 import safekit.node.admin.coverage.Crontabs;
 import safekit.node.admin.coverage.FileSurvey;
+import safekit.node.admin.coverage.NodeFiles;
 import safekit.node.admin.coverage.StandbyFiles;
 import safekit.node.admin.platform.DaemonContext;
+import safekit.node.errd.ResolvedService;
+import safekit.node.errd.Systemctl;
+import safekit.node.errd.SystemdUnit;
 
 /**
  * Finds what belongs to some services besides their open files, and what the other node lacks of
@@ -42,26 +49,29 @@ final class ApplicationSurvey {
     private final DaemonContext context;
     private final List<ObservedService> services;
     private final List<ServiceDescription> templates;
+    private final ServiceInspector inspector;
     private final List<String> foreignFiles;
     private final List<String> users;
     private final Map<String, Text> known = new LinkedHashMap<>();
     private final Map<String, String> crontabs = new TreeMap<>();
     private final List<String> timers = new ArrayList<>();
+    private final List<String> jobTexts = new ArrayList<>();
     private StandbyDifferences differences = StandbyDifferences.NONE;
-    private List<String> withheld = List.of();
+    private final List<Text> warnings = new ArrayList<>();
 
     /**
-     * @param foreignFiles the data files that other services have open
+     * @param inspector has inspected the services
      */
     ApplicationSurvey(
             DaemonContext context,
             List<ObservedService> services,
             List<ServiceDescription> templates,
-            List<String> foreignFiles) {
+            ServiceInspector inspector) {
         this.context = context;
         this.services = services;
         this.templates = templates;
-        this.foreignFiles = foreignFiles;
+        this.inspector = inspector;
+        foreignFiles = inspector.foreignFiles();
         users =
                 services.stream()
                         .map(ObservedService::user)
@@ -80,6 +90,8 @@ final class ApplicationSurvey {
                                                 each ->
                                                         Paths.contains(each, path)
                                                                 || Paths.contains(path, each)));
+        var places = new OwnPlaces(Stream.concat(taken.stream(), foreignFiles.stream()).toList());
+        addOwn(places);
         List<String> others =
                 Stream.of(taken, foreignFiles, known.keySet())
                         .<String>flatMap(Collection::stream)
@@ -100,6 +112,7 @@ final class ApplicationSurvey {
                 .forEach(timers::add);
         survey.add(timers, List.of());
         guardCronJobs(jobs, survey);
+        survey.addPackagedSettings();
         FileSurvey.Result used = survey.result();
         List<String> differing = peer == null ? null : differing(peer, used.compared());
         List<String> needed = differing == null ? used.custom() : differing;
@@ -117,15 +130,89 @@ final class ApplicationSurvey {
                                                 ? phrase("init.data.custom", path, file)
                                                 : phrase("init.data.differs", path, file)));
         addWritable(used.directoryOwners(), proposed, others);
-        withheld =
-                used.withheld().stream()
-                        .filter(each -> needed.contains(each) || !used.custom().contains(each))
+        used.withheld().stream()
+                .filter(each -> needed.contains(each) || !used.custom().contains(each))
+                .filter(
+                        each ->
+                                known.keySet().stream()
+                                        .noneMatch(tree -> Paths.contains(tree, each)))
+                .limit(MAX_WITHHELD_REPORTED)
+                .forEach(each -> warnings.add(phrase("init.data.withheld", each)));
+        warnOfSharing(places);
+        jobTexts.addAll(survey.jobScripts());
+        if (peer != null) {
+            warnOfJobTargets(peer, taken);
+        }
+    }
+
+    private void addOwn(OwnPlaces places) throws IOException {
+        Set<String> found = directories().candidates().keySet();
+        Set<String> shared = inspector.foreignUsers();
+        for (ObservedService service : services) {
+            if (ServiceAdvice.part(service.name()).isPresent() || !service.running()) {
+                continue;
+            }
+            boolean hasOwnAccount =
+                    !service.dynamicUser()
+                            && !service.user().matches("root|nobody")
+                            && !shared.contains(service.user());
+            List<String> unitFiles =
+                    ResolvedService.of(Systemctl.SYSTEM, service.name()).allUnits().stream()
+                            .map(SystemdUnit::fragmentPath)
+                            .toList();
+            places.of(service, unitFiles, hasOwnAccount)
+                    .forEach(
+                            (place, reason) -> {
+                                if (found.stream().noneMatch(each -> Paths.contains(each, place))) {
+                                    known.putIfAbsent(place, reason);
+                                }
+                            });
+        }
+    }
+
+    /** On the other node, such a service would read this node's settings, and could not write. */
+    private void warnOfSharing(OwnPlaces places) throws IOException {
+        Set<String> proposed = directories().candidates().keySet();
+        inspector
+                .foreignServices()
+                .forEach(
+                        (name, unitFiles) ->
+                                proposed.stream()
+                                        .filter(each -> places.isShippedWith(each, unitFiles))
+                                        .forEach(
+                                                each ->
+                                                        warnings.add(
+                                                                phrase(
+                                                                        "init.data.sharedWith",
+                                                                        each,
+                                                                        name))));
+    }
+
+    /** A job's output, such as a dump, is not replicated, but needs its directory. */
+    private void warnOfJobTargets(String peer, List<String> taken) throws IOException {
+        var covered = new ArrayList<>(taken);
+        covered.addAll(directories().candidates().keySet());
+        List<String> targets =
+                NodeFiles.onDisks(UsedFiles.pathsIn(String.join("\n", jobTexts))).stream()
+                        .map(
+                                each ->
+                                        new File(each).isDirectory()
+                                                ? each
+                                                : new File(each).getParent())
+                        .filter(Objects::nonNull)
                         .filter(
                                 each ->
-                                        known.keySet().stream()
+                                        covered.stream()
                                                 .noneMatch(tree -> Paths.contains(tree, each)))
-                        .limit(MAX_WITHHELD_REPORTED)
+                        .distinct()
+                        .map(each -> each + "/")
                         .toList();
+        // An earlier release does not compare directories, and so lacks even /etc.
+        List<String> missing =
+                differing(peer, Stream.concat(targets.stream(), Stream.of("/etc/")).toList());
+        if (missing != null && !missing.contains("/etc/")) {
+            missing.forEach(each -> warnings.add(phrase("init.data.jobTarget", each, peer)));
+        }
     }
 
     /** An upload directory that is still empty is equal on both nodes. */
@@ -187,22 +274,24 @@ final class ApplicationSurvey {
                     "their cron jobs need D-Bus to find the primary: install the package dbus on both nodes");
         }
         for (var crontab : crontabs.entrySet()) {
-            survey.addJobs(
-                    crontab.getKey(),
+            List<String> commands =
                     crontab.getValue()
                             .lines()
                             .filter(line -> line.contains(ScheduledJobs.guard(service)))
-                            .map(line -> line.replaceFirst("^[^;]*; ([^>]*).*", "$1"))
-                            .flatMap(command -> UsedFiles.pathsIn(command).stream())
+                            .map(line -> line.replaceFirst("^[^;]*; ", ""))
+                            .toList();
+            jobTexts.addAll(commands);
+            survey.addJobs(
+                    crontab.getKey(),
+                    commands.stream()
+                            .flatMap(each -> UsedFiles.pathsIn(each.split(">", 2)[0]).stream())
                             .toList());
         }
     }
 
-    /** Names what differs, but is left to the administrator because an account has chosen it. */
+    /** Names what is left to the administrator. */
     List<Text> warnings() {
-        return withheld.stream()
-                .<Text>map(each -> phrase("init.data.withheld", each.replaceAll("\\p{Cc}", "?")))
-                .toList();
+        return warnings;
     }
 
     List<ObservedService> described() {

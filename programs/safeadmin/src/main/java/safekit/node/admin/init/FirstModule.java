@@ -2,6 +2,7 @@ package safekit.node.admin.init;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.InitOperations;
 import safekit.api.catalog.ModuleOperations;
 import safekit.api.catalog.MonitoringOperations;
@@ -17,7 +19,6 @@ import safekit.api.init.Question;
 import safekit.api.monitoring.HealthReport;
 import safekit.core.config.Parsed;
 import safekit.core.config.cluster.Lan;
-import safekit.core.config.init.ServiceAdvice;
 import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TemplateValues;
 import safekit.core.config.init.TypedAnswers;
@@ -33,6 +34,7 @@ import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.core.protocol.local.Refusal;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.arbiter.ArbiterChange;
@@ -59,7 +61,7 @@ public record FirstModule(
         ClusterFeature topology,
         ArbiterChange arbiters,
         ImportFeature imports) {
-    static final List<String> USUAL_AT_FIRST =
+    private static final List<String> USUAL_AT_FIRST =
             Stream.of(
                             ProblemCode.NO_PRIMARY,
                             ProblemCode.IMPORT_PENDING,
@@ -136,65 +138,65 @@ public record FirstModule(
         explainProposals(answers, call);
         requireComplete(answers, call);
         new UnusedOptions(answers).warn(call);
-        // The dialog has shown the plan before the confirmation.
-        boolean plans = answers.template().imports() && !call.has(InitOperations.DIALOG);
-        if (plans) {
-            checkAll(answers);
-            answers.template().plan().forEach(call::step);
-        }
-        boolean joins = answers.needsCluster();
-        if (joins) {
-            new ArbiterQuestion(answers).check();
+        boolean inDialog = call.has(InitOperations.DIALOG);
+        // The dialog has shown the plan. Without a cluster, only that of an import is complete.
+        boolean shown = inDialog && (answers.template().imports() || !answers.needsCluster());
+        if (answers.needsCluster()) {
+            var _ = InitPlan.ofAnswers(context, answers, call).accepted();
             topology.join(answers.address("node").toString(), answers.text("code"), "", call);
         }
         Cluster cluster = context.cluster().required();
-        if (joins || !plans) {
-            checkAll(answers);
+        InitPlan plan =
+                shown && answers.template().imports()
+                        ? InitPlan.ofAnswers(context, answers, call).accepted()
+                        : InitPlan.of(context, answers, call, shown).accepted();
+        requireLocalSource(answers, cluster, call);
+        if (!shown) {
+            plan.lines().forEach(call::step);
+        }
+        new MonitoringQuestions(answers).urlWarnings().forEach(call::warnWithLabel);
+        plan.makeIdsEqual();
+        List<String> errors;
+        try (NodeSession own = context.client().local(call.caller().user())) {
+            errors = install(own, answers, cluster, call);
         }
         String module = answers.text("module");
-        requireLocalSource(answers, cluster, call);
-        new MonitoringQuestions(answers).urlWarnings().forEach(call::warnWithLabel);
-        try (NodeSession own = context.client().local(call.caller().user())) {
-            install(own, answers, cluster, call);
-        }
-        summarize(module, answers.template().imports(), call);
+        advise(module, answers.template().imports(), call);
         var monitoring = new MonitoringQuestions(answers);
-        if (monitoring.wantsDrill() && !call.has(InitOperations.DIALOG)) {
+        if (monitoring.wantsDrill() && !inDialog) {
             monitoring.drillWarnings().forEach(call::step);
         }
-        return call.has(InitOperations.DIALOG)
+        return inDialog
                 ? InitOutcome.finished(List.of())
-                : new StartOffer(answers, call).finish(context);
-    }
-
-    private static void checkAll(InitAnswers answers) throws IOException, CommandFailed {
-        try {
-            answers.requireImageSupport();
-            for (String key : answers.keys()) {
-                answers.check(key);
-            }
-        } catch (InitAnswers.Wrong wrong) {
-            throw CommandFailed.invalid(wrong.why());
-        }
+                : new StartOffer(answers, call).finish(context).withErrors(errors);
     }
 
     /** Shows the reasons for the proposals that are accepted without a question. */
     private static void explainProposals(InitAnswers answers, Call call) throws CommandFailed {
-        String better = answers.template().learned().template();
-        if (better != null
-                && answers.template().learned().units().stream()
-                        .anyMatch(ServiceAdvice::needsOwnModule)
+        LearnedServices learned = answers.template().learned();
+        if (learned.needsTemplate()
                 && !answers.given().containsKey("directory")
                 && !call.has(InitOperations.FILE)) {
             throw CommandFailed.invalid(
-                            "one of the services has its own template, which knows what a failover needs")
+                            "one of the services runs containers, or has its own template that knows what a failover needs")
                     .advise(
                             "run %s, or add --directory to use the generic template anyway",
-                            "safekit init " + better);
+                            commandFor(String.valueOf(learned.template()), answers));
         }
         answers.unansweredWithOptional().stream()
                 .filter(each -> !each.key().equals(MonitoringQuestions.DRILL))
                 .forEach(each -> each.reasons().forEach(call::step));
+    }
+
+    private static String commandFor(String template, InitAnswers answers) {
+        var command = new StringBuilder("safekit init " + template);
+        for (String key : List.of("module", "peer", "ip")) {
+            if (answers.given().containsKey(key)) {
+                command.append(" " + Question.option(key) + " ")
+                        .append(CommandText.shellWord(answers.text(key)));
+            }
+        }
+        return command + " --start";
     }
 
     /** The first resync from another node would replace what the template creates here. */
@@ -220,7 +222,13 @@ public record FirstModule(
             if (missing.key().equals("directory") && !answers.preparation().templates().isEmpty()) {
                 option += ", and with it --prepare yes";
             }
-            throw CommandFailed.invalid("init needs " + option).because(missing.text());
+            CommandFailed failed =
+                    CommandFailed.invalid("init needs " + option).because(missing.text());
+            throw missing.key().equals("directory") && answers.template().isGeneric()
+                    ? failed.advise(
+                            "if you do not know them all, protect the whole server with %s",
+                            commandFor("server.safe", answers))
+                    : failed;
         }
         if (!call.has(InitOperations.YES)) {
             throw CommandFailed.invalid("init needs --yes")
@@ -228,14 +236,21 @@ public record FirstModule(
         }
     }
 
-    /** Installs and configures the module, and removes it again if that fails. */
-    private void install(NodeSession own, InitAnswers answers, Cluster cluster, Call call)
+    /**
+     * Installs and configures the module, and removes it again if that fails or if it cannot be
+     * started as requested. If other nodes have already changed their services, or an import has
+     * finished, the module is kept instead. Returns the errors of the health check.
+     */
+    private List<String> install(NodeSession own, InitAnswers answers, Cluster cluster, Call call)
             throws IOException, CommandFailed {
         String module = answers.text("module");
         List<String> nodes = answers.nodes(cluster);
         var install = ModuleOperations.INSTALL.forModule(module);
         String _ = own.call(call.request(install.with(ModuleOperations.ARCHIVE, template(call))));
         boolean delivered = false;
+        boolean defers = answers.replicates() && !answers.template().imports();
+        boolean reversible;
+        List<String> errors;
         try {
             String xml = withHelpers(filled(answers, cluster, nodes), answers, call);
             String arbiter = new ArbiterQuestion(answers).node();
@@ -247,6 +262,7 @@ public record FirstModule(
             Preparation preparation = answers.preparation();
             supply(answers, nodes, call);
             createDirectories(nodes, cluster, directories(answers, xml), call);
+            reversible = defers && deferHandover(nodes, module, false, call);
             new ModuleDelivery(context)
                     .deliverToAll(
                             nodes,
@@ -263,6 +279,10 @@ public record FirstModule(
                 }
                 imports.copy(module, call);
             }
+            errors = checkHealth(module, call);
+            if (reversible) {
+                requireStartable(answers, errors, call);
+            }
         } catch (IOException | CommandFailed failed) {
             new ChangeRecord(context.home().module(module))
                     .rollBack(answers.template().values().environment(), call);
@@ -277,6 +297,9 @@ public record FirstModule(
             }
             try {
                 String _ = own.call(uninstall);
+                if (defers) {
+                    boolean _ = deferHandover(nodes, module, true, call);
+                }
             } catch (CommandFailed notRemoved) {
                 call.warn("Error: " + failed.getMessage());
                 throw notRemoved;
@@ -291,6 +314,70 @@ public record FirstModule(
             call.warnWithLabel(
                     "only this node has the record of what init has changed: " + failed.sentence());
         }
+        if (!reversible) {
+            requireStartableOrKeep(answers, errors, call);
+        }
+        return errors;
+    }
+
+    /** The dialog asks for the source afterwards. */
+    private static void requireStartable(InitAnswers answers, List<String> errors, Call call)
+            throws CommandFailed {
+        if (!call.has(InitOperations.START)) {
+            return;
+        }
+        if (!errors.isEmpty()) {
+            throw new CommandFailed(Code.FAILED, "the health check has found the errors above");
+        }
+        if (answers.mirror() && !call.has(InitOperations.DIALOG)) {
+            var source = new SourceQuestion(answers, call);
+            if (source.isDoubtful()) {
+                throw source.doubt();
+            }
+        }
+    }
+
+    private static void requireStartableOrKeep(InitAnswers answers, List<String> errors, Call call)
+            throws CommandFailed {
+        try {
+            requireStartable(answers, errors, call);
+        } catch (CommandFailed unfit) {
+            String module = answers.text("module");
+            throw new CommandFailed(
+                            unfit.problem().code(),
+                            "the module %s was created but not started".formatted(module))
+                    .because(unfit.problem().message())
+                    .advise(
+                            "once that is settled, run %s",
+                            "safekit module start -m "
+                                    + module
+                                    + (answers.replicates() && !answers.template().imports()
+                                            ? " --source NODE"
+                                            : ""));
+        }
+    }
+
+    /** Returns false if a node has an earlier release, which disables its services at once. */
+    private boolean deferHandover(List<String> nodes, String module, boolean undo, Call call)
+            throws IOException, CommandFailed {
+        var defer =
+                InitOperations.DEFER_HANDOVER
+                        .arguments()
+                        .with(InitOperations.MODULE, module)
+                        .with(InitOperations.UNDO, undo);
+        var sessions = context.client().sessions(call);
+        boolean onAll = true;
+        for (String node : nodes) {
+            try {
+                String _ = sessions.call(node, call.request(defer));
+            } catch (IOException | CommandFailed failed) {
+                if (!undo && !Refusal.UNKNOWN_OPERATION.isIn(String.valueOf(failed.getMessage()))) {
+                    throw failed;
+                }
+                onAll = false;
+            }
+        }
+        return onAll;
     }
 
     private void removeFromOthers(List<String> nodes, String module, Request uninstall, Call call)
@@ -408,19 +495,29 @@ public record FirstModule(
 
     /**
      * Shows what is wrong with these nodes, but not the advice that applies to every new module.
+     * Returns the errors among it.
      */
-    private void summarize(String module, boolean imported, Call call)
-            throws IOException, CommandFailed {
+    private List<String> checkHealth(String module, Call call) {
+        var errors = new ArrayList<String>();
         try {
             HealthReport health =
                     context.handlers().invoke(MonitoringOperations.HEALTHCHECK, module, call);
-            health.results().stream()
-                    .filter(each -> each.code() != null && !USUAL_AT_FIRST.contains(each.code()))
-                    .forEach(each -> call.step(health.describe(each)));
+            for (var each : health.results()) {
+                if (each.code() != null && !USUAL_AT_FIRST.contains(each.code())) {
+                    call.step(health.describe(each));
+                    if (each.level().equals("error")) {
+                        errors.add(health.describe(each));
+                    }
+                }
+            }
         } catch (IOException | CommandFailed failed) {
             // The module exists now, so this does not fail the command.
             call.warn("Warning: the health check failed: " + failed.getMessage());
         }
+        return errors;
+    }
+
+    private void advise(String module, boolean imported, Call call) throws IOException {
         call.step("Before production use, follow the advice of: safekit healthcheck -m " + module);
         List<Path> directories = FreedDirectories.of(context.modules().active(module));
         if (!directories.isEmpty() && !imported) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
@@ -52,7 +53,7 @@ public record InitAnswers(
         TemplateQuestions template,
         boolean interactive) {
     /** The questions that determine on which nodes the later answers are checked. */
-    private static final Set<String> SELECT_NODES = Set.of("node", "code", "peer");
+    static final Set<String> SELECT_NODES = Set.of("node", "code", "peer");
 
     /** An optional question. Without an answer, the template's mode stays. */
     static final String COMMIT = "commit";
@@ -122,7 +123,8 @@ public record InitAnswers(
         if (mirror()
                 && clusters().current() != null
                 && clusters().required().config().nodes().size() > 2) {
-            questions.add(Question.required("peer", "The other node of the mirror", ""));
+            String text = "The other node of the mirror (%s)".formatted(otherNodes());
+            questions.add(Question.required("peer", text, ""));
             questions.add(new ArbiterQuestion(this).question());
         }
         questions.addAll(template.questions());
@@ -190,23 +192,37 @@ public record InitAnswers(
         return keys;
     }
 
-    /** Checks all answers that are given, as far as the nodes for that are known. */
+    /** Checks all answers that are given. */
     public InitVerdict verify() throws CommandFailed {
+        return new InitVerdict(
+                errors(given::containsKey),
+                unanswered().stream().map(Question::key).toList(),
+                List.of());
+    }
+
+    /** Checks some answers, as far as the nodes for that are known. Returns the wrong ones. */
+    Map<String, String> errors(Predicate<String> isChecked) throws CommandFailed {
         var errors = new LinkedHashMap<String, String>();
         for (String key : keys()) {
-            if (given.containsKey(key)) {
+            if (isChecked.test(key)) {
                 try {
                     check(key);
                 } catch (Wrong wrong) {
                     errors.putIfAbsent(wrong.key(), wrong.why());
                 }
             }
-            if (SELECT_NODES.contains(key) && (!given.containsKey(key) || !errors.isEmpty())) {
+            if (SELECT_NODES.contains(key)
+                    && (!isChecked.test(key)
+                            || SELECT_NODES.stream().anyMatch(errors::containsKey))) {
                 break;
             }
         }
-        return new InitVerdict(
-                errors, unanswered().stream().map(Question::key).toList(), List.of());
+        return errors;
+    }
+
+    /** Whether the module is a mirror with replicated directories. */
+    boolean replicates() {
+        return mirror() && FilledTemplate.commit(xml()) != null;
     }
 
     /** Whether {@code init} has to make a cluster first. */
@@ -219,7 +235,7 @@ public record InitAnswers(
     }
 
     /** A script that names its directories gets nothing that it did not ask for. */
-    private boolean prepares() {
+    boolean prepares() {
         return given.containsKey(PREPARE)
                 ? TypedAnswers.isYes(text(PREPARE))
                 : interactive || !given.containsKey("directory");
@@ -434,11 +450,14 @@ public record InitAnswers(
     private void checkPeer() throws CommandFailed {
         Cluster cluster = clusters().required();
         if (nodes(cluster).size() != 2) {
-            var others = new ArrayList<>(cluster.config().nodes());
-            others.remove(cluster.ownNode());
-            throw CommandFailed.invalid(
-                    "a mirror has one other node: " + String.join(" or ", others));
+            throw CommandFailed.invalid("a mirror has one other node: " + otherNodes());
         }
+    }
+
+    private String otherNodes() throws CommandFailed {
+        var others = new ArrayList<>(clusters().required().config().nodes());
+        others.remove(clusters().required().ownNode());
+        return String.join(" or ", others);
     }
 
     private void checkSource() throws IOException, CommandFailed, Wrong {

@@ -7,13 +7,14 @@ import safekit.api.catalog.InitOperations;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.Question;
 import safekit.core.config.init.TypedAnswers;
+import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 
 /**
  * One step of the command line's dialog. It checks the last answer and chooses the next question.
  * The {@code safekit} command sends all answers again with each step, so nothing is kept here.
  */
-public record InitDialog(InitAnswers answers, Call call) {
+public record InitDialog(DaemonContext context, InitAnswers answers, Call call) {
     private static final String CONFIRMATION = InitOperations.CONFIRMATION.key();
 
     public InitOutcome step() throws IOException, CommandFailed {
@@ -49,14 +50,13 @@ public record InitDialog(InitAnswers answers, Call call) {
             Question next = unanswered.getFirst();
             return InitOutcome.asking(next, next.reasons().stream().map("  "::concat).toList());
         }
-        return confirmed
-                ? InitOutcome.finished(answers.template().plan())
-                : askConfirmation(answers.template().plan());
+        List<String> plan = InitPlan.ofChecked(context, answers, call).accepted().lines();
+        return confirmed ? InitOutcome.finished(plan) : askConfirmation(plan);
     }
 
     private InitOutcome confirmation(String typed) {
         if (TypedAnswers.isNo(typed)) {
-            return new InitOutcome(null, List.of(), true, null);
+            return new InitOutcome(null, List.of(), true, null, List.of());
         }
         if (TypedAnswers.isYes(typed)) {
             return InitOutcome.finished(List.of());

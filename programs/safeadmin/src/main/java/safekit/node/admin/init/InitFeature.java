@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -19,6 +18,7 @@ import safekit.api.init.InitVerdict;
 import safekit.api.init.NodeData;
 import safekit.api.init.Question;
 import safekit.core.diagnostics.problem.Language;
+import safekit.linux.concurrent.PeriodicTask;
 import safekit.node.admin.arbiter.ArbiterChange;
 import safekit.node.admin.cluster.ClusterFeature;
 import safekit.node.admin.config.change.Change;
@@ -27,14 +27,18 @@ import safekit.node.admin.imports.ImportFeature;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.module.FreedDirectories;
+import safekit.node.admin.platform.module.Handover;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.disk.FileCounter;
+import safekit.node.local.CollectedReports;
 
 /** Creates a module from a template, and checks on this node the answers given on any node. */
 public record InitFeature(DaemonContext context, FirstModule creation, ChangeHandlers changes)
         implements Feature {
+    private static final System.Logger LOG = System.getLogger(InitFeature.class.getName());
+    private static final Duration HANDOVER_POLL = Duration.ofSeconds(5);
     private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(10);
 
     public InitFeature(
@@ -54,10 +58,48 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
         handlers.addAction(InitOperations.CHECK_HERE, this::check);
         handlers.add(InitOperations.COUNT_DATA, this::countData);
         handlers.addAction(InitOperations.CREATE_DIRECTORY, InitFeature::createDirectory);
+        handlers.addAction(InitOperations.CHECK_IDS, new EqualIds(context.home())::check);
+        handlers.addAction(InitOperations.SET_IDS, new EqualIds(context.home())::apply);
+        handlers.addAction(InitOperations.DEFER_HANDOVER, this::deferHandover);
         handlers.add(ChangeOperations.ADD_SERVICE, this::addService);
         handlers.add(
                 ChangeOperations.REMOVE_SERVICE,
                 call -> changes.run(new ServiceChanges(context, call).remove(), call));
+    }
+
+    @Override
+    public void start() {
+        new PeriodicTask("complete handovers", HANDOVER_POLL, this::completeHandovers).start();
+    }
+
+    /** For a module that got its role after its start command had ended, or before a crash. */
+    private void completeHandovers() {
+        try {
+            for (String name : context.modules().configured()) {
+                var handover = new Handover(context.home().module(name));
+                if (!handover.isComplete()) {
+                    handover.completeIfDue(
+                            context.modules(),
+                            context.states().of(name).state(),
+                            new CollectedReports());
+                }
+            }
+        } catch (IOException | CommandFailed e) {
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "cannot disable the services of a new module: {0}",
+                    e);
+        }
+    }
+
+    private void deferHandover(Call call) throws IOException, CommandFailed {
+        String name = Modules.valid(call.get(InitOperations.MODULE));
+        var handover = new Handover(context.home().module(name));
+        if (call.has(InitOperations.UNDO)) {
+            handover.cancel();
+        } else {
+            handover.defer();
+        }
     }
 
     private ChangePlan addService(Call call) throws IOException, CommandFailed {
@@ -73,7 +115,8 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
                     call.has(InitOperations.DIRECTORIES)
                             && !call.text(InitOperations.TYPED).contains("directory");
             boolean interactive = call.has(InitOperations.TERMINAL) && !directoryIsOption;
-            return new InitDialog(creation.answers(call, interactive, Language.ENGLISH), call)
+            return new InitDialog(
+                            context, creation.answers(call, interactive, Language.ENGLISH), call)
                     .step();
         }
         return call.has(InitOperations.CREATED)
@@ -84,15 +127,9 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
     private InitVerdict verify(Call call) throws IOException, CommandFailed {
         InitAnswers answers = creation.answers(call);
         new UnusedOptions(answers).warn(call);
-        InitVerdict verdict = answers.verify();
-        if (verdict.exitCode() != 0) {
-            return verdict;
-        }
-        try {
-            return new InitVerdict(Map.of(), List.of(), answers.template().plan());
-        } catch (CommandFailed refused) {
-            return new InitVerdict(Map.of("import", refused.sentence()), List.of(), List.of());
-        }
+        return answers.unanswered().isEmpty()
+                ? InitPlan.of(context, answers, call, false).verdict()
+                : answers.verify();
     }
 
     private InitQuestions questions(Call call) throws IOException, CommandFailed {
@@ -101,7 +138,7 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
         new UnusedOptions(answers).warn(call);
         var questions = new ArrayList<Question>();
         for (Question each : answers.questions()) {
-            questions.add(answers.template().withItems(each));
+            questions.add(answers.template().withItems(each, context.modules()));
         }
         return new InitQuestions(
                 questions, answers.template().learned().template(), answers.template().imports());
@@ -130,8 +167,11 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
     }
 
     private NodeData countData(Call call) throws IOException, CommandFailed {
-        String module = context.configured(call).name();
-        List<Path> directories = FreedDirectories.of(context.modules().active(module));
+        List<Path> directories =
+                call.has(InitOperations.DIRECTORIES)
+                        ? call.get(InitOperations.DIRECTORIES).stream().map(Path::of).toList()
+                        : FreedDirectories.of(
+                                context.modules().active(context.configured(call).name()));
         return new NodeData(FileCounter.count(directories, COUNT_TIMEOUT));
     }
 

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.init.ObservedService;
 import safekit.core.config.init.PortProposal;
@@ -27,12 +29,14 @@ import safekit.node.errd.Systemctl;
  * @param units the services, each preceded by the sockets that activate it
  * @param template the template of the catalog, for a single service or one that cannot share a
  *     module
+ * @param needsTemplate whether a generic module could not protect the services
  */
 public record LearnedServices(
         List<String> units,
         Proposal directories,
         Proposal ports,
         @Nullable String template,
+        boolean needsTemplate,
         boolean hasQuadlet,
         Preparation preparation) {
     static final LearnedServices NOTHING = withoutProposal(List.of());
@@ -43,6 +47,7 @@ public record LearnedServices(
                 new Proposal(List.of(), reasons),
                 Proposal.NONE,
                 null,
+                false,
                 false,
                 Preparation.NONE);
     }
@@ -88,6 +93,7 @@ public record LearnedServices(
         var inspector = new ServiceInspector();
         var units = new LinkedHashSet<String>();
         var observed = new ArrayList<ObservedService>();
+        var engines = new TreeMap<String, String>();
         var reasons = new ArrayList<Text>();
         var templates = new ArrayList<ServiceDescription>();
         for (ResolvedService service : services) {
@@ -103,6 +109,10 @@ public record LearnedServices(
                     templates.add(template.get().describe());
                 }
                 observed.add(found);
+                if (found.hasNothingOpen()) {
+                    ServiceInspector.containerTemplate(service)
+                            .ifPresent(each -> engines.put(found.name(), each));
+                }
                 reasons.addAll(ServiceAdvice.ofHostName(found, OwnNode.shortName()));
                 reasons.addAll(ServiceAdvice.of(observed.getLast()));
                 sockets.forEach(each -> reasons.add(phrase("init.socket", each, service.name())));
@@ -110,26 +120,38 @@ public record LearnedServices(
             }
             units.add(service.name());
         }
-        var application =
-                new ApplicationSurvey(context, observed, templates, inspector.foreignFiles());
+        engines.forEach((name, each) -> reasons.add(phrase("init.containers", name, each)));
+        var application = new ApplicationSurvey(context, observed, templates, inspector);
         application.run(List.copyOf(units), peer);
         Proposal directories = application.directories();
-        reasons.addAll(directories.reasons());
+        // The preparation says that these are copied.
+        List<Text> copied =
+                application.preparation().differences().files().stream()
+                        .map(each -> phrase("init.configuration.local", each))
+                        .toList();
+        directories.reasons().stream().filter(each -> !copied.contains(each)).forEach(reasons::add);
         reasons.addAll(application.warnings());
         return new LearnedServices(
                 List.copyOf(units),
-                new Proposal(directories.values(), reasons, directories.candidates()),
+                new Proposal(
+                        engines.isEmpty() ? directories.values() : List.of(),
+                        reasons,
+                        directories.candidates()),
                 PortProposal.of(application.described(), ipv6),
-                observed.stream()
-                        .filter(
-                                each ->
-                                        observed.size() == 1
-                                                || ServiceAdvice.needsOwnModule(each.name()))
-                        .flatMap(each -> ServiceAdvice.template(each.name()).stream())
+                Stream.concat(engines.values().stream(), templatesFor(observed))
                         .findFirst()
                         .orElse(null),
+                !engines.isEmpty()
+                        || observed.stream()
+                                .anyMatch(each -> ServiceAdvice.needsOwnModule(each.name())),
                 services.stream().anyMatch(each -> each.units().getFirst().isQuadlet()),
                 application.preparation());
+    }
+
+    private static Stream<String> templatesFor(List<ObservedService> services) {
+        return services.stream()
+                .filter(each -> services.size() == 1 || ServiceAdvice.needsOwnModule(each.name()))
+                .flatMap(each -> ServiceAdvice.template(each.name()).stream());
     }
 
     /** Those of these services whose failure should cause no failover. */

@@ -1,6 +1,7 @@
 package safekit.node.admin.init;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -12,9 +13,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.core.config.init.ObservedService;
 import safekit.core.config.init.ObservedService.Evidence;
@@ -23,11 +26,14 @@ import safekit.core.config.init.ServiceAdvice;
 import safekit.core.config.init.TcpPort;
 import safekit.core.replication.coverage.DataFiles;
 import safekit.core.replication.coverage.ScheduledJobs;
+import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.file.BinaryFiles;
+import safekit.linux.file.PinnedPath;
 import safekit.linux.mount.MountTable;
 import safekit.linux.process.ControlGroup;
 import safekit.linux.process.Program;
 import safekit.linux.watch.ProcessFiles;
+import safekit.node.admin.coverage.NodeFiles;
 import safekit.node.admin.platform.module.PathAccount;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;
@@ -51,6 +57,7 @@ final class ServiceInspector {
     /** systemctl quotes the members of a list that contain spaces. */
     private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|\\S+");
 
+    private static final int MAX_SCRIPT_BYTES = 256 << 10;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** The many workers of a service use the same directories, so a few of them are enough. */
@@ -244,13 +251,67 @@ final class ServiceInspector {
 
     /** The data files that all other services have open for writing. */
     List<String> foreignFiles() {
-        return processes.keySet().stream()
-                .filter(unit -> unit.endsWith(".service") && !unit.startsWith("user@"))
-                .filter(unit -> !inspected.contains(unit))
+        return foreignUnits()
                 .flatMap(unit -> processesOf(unit).limit(PROCESSES_PER_FOREIGN_SERVICE))
                 .flatMap(this::writtenFiles)
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * The other running services that could belong to an application, each with the files of its
+     * unit.
+     */
+    Map<String, List<String>> foreignServices() throws IOException {
+        var services = new TreeMap<String, List<String>>();
+        for (SystemdUnit unit : Systemctl.SYSTEM.show(foreignUnits().toList())) {
+            String name = unit.id().replaceFirst("\\.service$", "");
+            if (!ServiceAdvice.belongsToMachine(name)) {
+                services.put(name, List.of(unit.fragmentPath()));
+            }
+        }
+        return services;
+    }
+
+    /** The users that the other services run as. */
+    Set<String> foreignUsers() {
+        return foreignUnits()
+                .flatMap(unit -> processesOf(unit).limit(PROCESSES_PER_FOREIGN_SERVICE))
+                .flatMap(pid -> ProcessHandle.of(pid).stream())
+                .flatMap(process -> process.info().user().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private Stream<String> foreignUnits() {
+        return processes.keySet().stream()
+                .filter(unit -> unit.endsWith(".service") && !unit.startsWith("user@"))
+                .filter(unit -> !inspected.contains(unit));
+    }
+
+    /** The template for a service that only runs containers, whose files it does not have open. */
+    static Optional<String> containerTemplate(ResolvedService service) throws IOException {
+        if (service.units().getFirst().isQuadlet()) {
+            return Optional.empty();
+        }
+        var unit = Properties.of(service.allUnits().stream().map(SystemdUnit::id).toList());
+        var commands = new ArrayList<>(unit.values("ExecStart").toList());
+        for (String named : NodeFiles.onDisks(UsedFiles.pathsIn(String.join("\n", commands)))) {
+            Path file = Path.of(named);
+            if (Files.isRegularFile(file) && Files.size(file) < MAX_SCRIPT_BYTES) {
+                try {
+                    String text =
+                            new String(
+                                    PinnedPath.read(file, MAX_SCRIPT_BYTES),
+                                    StandardCharsets.UTF_8);
+                    if (text.startsWith("#!")) {
+                        commands.addAll(text.lines().toList());
+                    }
+                } catch (PinnedPath.UntrustedLink foreign) {
+                    // It is not a part of the service either.
+                }
+            }
+        }
+        return ServiceAdvice.containerTemplate(commands);
     }
 
     private Stream<Long> processesOf(String unit) {

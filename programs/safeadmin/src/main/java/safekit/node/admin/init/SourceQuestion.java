@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.InitOperations;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.Question;
@@ -26,6 +27,12 @@ final class SourceQuestion {
 
     /** Asks the nodes what they have. The module must be configured on them. */
     SourceQuestion(InitAnswers answers, Reporter reporter) throws CommandFailed {
+        this(answers, List.of(), reporter);
+    }
+
+    /** The same for the directories of a module that does not exist yet. */
+    SourceQuestion(InitAnswers answers, List<String> directories, Reporter reporter)
+            throws CommandFailed {
         this.answers = answers;
         this.reporter = reporter;
         Cluster cluster = answers.clusters().required();
@@ -33,13 +40,17 @@ final class SourceQuestion {
         var sessions = answers.client().sessions(cluster, answers.user());
         var data = new LinkedHashMap<String, DataSummary>();
         for (String node : nodes) {
-            data.put(node, summary(sessions, node));
+            data.put(node, summary(sessions, node, directories));
         }
         start = new FirstStart(cluster.ownNode(), data);
     }
 
-    private DataSummary summary(NodeSession.Opener sessions, String node) {
+    private DataSummary summary(
+            NodeSession.Opener sessions, String node, List<String> directories) {
         var count = InitOperations.COUNT_DATA.forModule(answers.text("module"));
+        if (!directories.isEmpty()) {
+            count = count.with(InitOperations.DIRECTORIES, directories);
+        }
         try {
             String line = sessions.call(node, answers.request(count)).strip();
             DataSummary summary = DataSummary.parse(line);
@@ -88,6 +99,17 @@ final class SourceQuestion {
     /** Whether nobody has chosen the source, and the default may be the wrong node. */
     boolean isDoubtful() {
         return !imports() && answers.text(KEY).isEmpty() && start.isDefaultDoubtful();
+    }
+
+    boolean hasAllAnswers() {
+        return !start.data().containsValue(DataSummary.UNKNOWN);
+    }
+
+    CommandFailed doubt() {
+        return new CommandFailed(Code.CONFLICT, "the other node may have more data")
+                .advise(
+                        "choose the node whose data to keep with --source %s"
+                                .formatted(String.join(" or --source ", nodes)));
     }
 
     /** The chosen node. "yes" accepts the default: a script may answer everything with it. */

@@ -5,16 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.DrillOperations;
 import safekit.api.catalog.InitOperations;
-import safekit.api.catalog.MonitoringOperations;
 import safekit.api.drill.DrillReport;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.Question;
 import safekit.core.config.init.TypedAnswers;
-import safekit.core.config.module.FilledTemplate;
 import safekit.node.admin.coverage.StandbyFiles;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
@@ -77,12 +74,8 @@ public final class StartOffer {
             return instructions(notes, source);
         }
         notes.forEach(call::step);
-        // Whoever has typed "yes" has seen the health check; the option --start came before it.
-        if (!shownInDialog || answers.text(KEY).equals("on")) {
-            requireSafeStart(handlers, source);
-        }
         var start = ControlOperations.MODULE_START.forModule(module);
-        if (source != null && replicates()) {
+        if (source != null && answers.replicates()) {
             start = start.with(ControlOperations.SOURCE, source.source());
         }
         try {
@@ -135,26 +128,6 @@ public final class StartOffer {
         }
     }
 
-    private void requireSafeStart(Handlers handlers, @Nullable SourceQuestion source)
-            throws IOException, CommandFailed {
-        String notStarted = "the module %s was created but not started, because ".formatted(module);
-        if (source != null && source.isDoubtful()) {
-            throw new CommandFailed(Code.CONFLICT, notStarted + "the other node may have more data")
-                    .advise(
-                            "choose the node whose data to keep, and run %s",
-                            "safekit module start -m %s --source NODE".formatted(module));
-        }
-        for (var finding :
-                handlers.invoke(MonitoringOperations.HEALTHCHECK, module, call).results()) {
-            if (finding.level().equals("error")
-                    && !FirstModule.USUAL_AT_FIRST.contains(finding.code())) {
-                throw new CommandFailed(Code.FAILED, notStarted + "the health check found an error")
-                        .because(finding.what())
-                        .advise("fix it, then run %s", command(source));
-            }
-        }
-    }
-
     private boolean isAccepted() {
         return TypedAnswers.isYes(answers.text(KEY));
     }
@@ -168,17 +141,18 @@ public final class StartOffer {
         var lines = new ArrayList<>(notes);
         lines.add("Start it on all its nodes with:");
         lines.add("    " + command(source));
+        if (source != null && answers.replicates()) {
+            lines.add(
+                    "Then test that the secondary can run it, with safekit drill --isolated -m "
+                            + module);
+        }
         return InitOutcome.finished(lines).withConnection(answers.template().connection());
-    }
-
-    private boolean replicates() {
-        return FilledTemplate.commit(answers.xml()) != null;
     }
 
     private String command(@Nullable SourceQuestion source) throws CommandFailed {
         return "safekit module start -m "
                 + module
-                + (source == null || !replicates() || answers.template().imports()
+                + (source == null || !answers.replicates() || answers.template().imports()
                         ? ""
                         : " --source " + source.source());
     }

@@ -20,6 +20,7 @@ import safekit.core.diagnostics.problem.Text;
 import safekit.node.admin.config.archive.Template;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.ChangeRecord;
+import safekit.node.admin.platform.module.ModuleContexts;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.module.SetupScript;
 import safekit.node.cluster.Cluster;
@@ -101,12 +102,17 @@ public record TemplateQuestions(
                 .orElse(null);
     }
 
-    /** Adds the node's running services, or the proposed directories with their sizes. */
-    public Question withItems(Question question) throws IOException {
+    /**
+     * Adds the running services that no module has, or the proposed directories with their sizes.
+     */
+    public Question withItems(Question question, Modules modules) throws IOException {
         var items = new ArrayList<Question.Item>();
         if (question.key().equals("services") && isGeneric() && Systemctl.SYSTEM.isBooted()) {
-            ServiceInspector.running()
-                    .forEach((name, text) -> items.add(new Question.Item(name, text, null)));
+            for (var each : ServiceInspector.running().entrySet()) {
+                if (ModuleContexts.ownerOf(modules, each.getKey(), "") == null) {
+                    items.add(new Question.Item(each.getKey(), each.getValue(), null));
+                }
+            }
         } else if (question.key().equals("directory")) {
             for (var each : learned.directories().candidates().entrySet()) {
                 items.add(

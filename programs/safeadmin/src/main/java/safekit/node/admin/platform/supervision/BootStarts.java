@@ -16,6 +16,7 @@ import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.linux.file.DurableFile;
+import safekit.node.admin.platform.module.Handover;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.ExitCode;
@@ -72,7 +73,10 @@ public final class BootStarts {
                 }
                 boolean atBoot = newBoot && !ranUnmarked;
                 boolean starts =
-                        atBoot ? supervisor.settings().startsAtBoot(module) : Files.exists(file);
+                        atBoot
+                                ? supervisor.settings().startsAtBoot(module)
+                                        && !new Handover(module).isPending()
+                                : Files.exists(file);
                 if (starts && atBoot) {
                     pending.put(name, ModuleCommand.WITH_MACHINE);
                     DurableFile.write(file, WITH_MACHINE);

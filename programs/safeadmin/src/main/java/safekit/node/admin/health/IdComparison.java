@@ -1,0 +1,54 @@
+package safekit.node.admin.health;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import safekit.api.CommandFailed;
+import safekit.api.catalog.MonitoringOperations;
+import safekit.api.monitoring.HealthFacts;
+import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.diagnostics.health.Fact;
+import safekit.core.diagnostics.health.IdCorrections;
+import safekit.core.diagnostics.health.NodeFacts;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.link.NodeClient;
+
+/** Compares the ids that a module would need with another node, before that module exists. */
+public record IdComparison(DaemonContext context) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    /**
+     * @param users those that run the application's services
+     */
+    public IdCorrections with(
+            String peer, List<ReplicatedDirectory> directories, List<String> users)
+            throws IOException, CommandFailed {
+        var facts = new ArrayList<>(AccountFacts.lookUp(users, List.of()));
+        users.forEach(each -> facts.add(new Fact.Unit("", "", false, "", false, false, each)));
+        for (ReplicatedDirectory each : directories) {
+            facts.addAll(OwnerSample.of(each));
+        }
+        var own = new NodeFacts(context.cluster().required().ownNode(), facts);
+        var lookUp =
+                MonitoringOperations.HEALTHCHECK_ACCOUNTS
+                        .arguments()
+                        .with(MonitoringOperations.USERS, keys(own, Fact.Kind.USER))
+                        .with(MonitoringOperations.GROUPS, keys(own, Fact.Kind.GROUP));
+        String answer = context.client().askText(peer, NodeClient.request(lookUp), TIMEOUT);
+        var other = new NodeFacts(peer, HealthFacts.parse(answer));
+        List<Fact.Gap> gaps = other.all(Fact.Gap.class);
+        if (!gaps.isEmpty()) {
+            throw new IOException(
+                    peer + " cannot look up its accounts: " + gaps.getFirst().reason());
+        }
+        // The accounts that hold the wanted ids there may exist here too.
+        List<Fact> holders =
+                AccountFacts.lookUp(keys(other, Fact.Kind.USER), keys(other, Fact.Kind.GROUP));
+        return IdCorrections.of(own.with(holders), other);
+    }
+
+    private static List<String> keys(NodeFacts node, Fact.Kind kind) {
+        return HealthChecker.keys(List.of(node), kind);
+    }
+}

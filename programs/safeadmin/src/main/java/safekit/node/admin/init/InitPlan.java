@@ -1,0 +1,255 @@
+package safekit.node.admin.init;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Done;
+import safekit.api.Operation;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.InitOperations;
+import safekit.api.init.InitVerdict;
+import safekit.core.config.init.ObservedService;
+import safekit.core.config.module.FilledTemplate;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleReader;
+import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.diagnostics.health.IdCorrections;
+import safekit.node.admin.health.IdComparison;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.cluster.Cluster;
+import safekit.node.errd.ModuleServices;
+import safekit.node.local.CollectedReports;
+
+/**
+ * Checks everything that {@code init} can know before it changes anything, and says what it will do
+ * besides creating the module.
+ */
+final class InitPlan {
+    private static final String IDS = "ids";
+
+    private final DaemonContext context;
+    private final InitAnswers answers;
+    private final Call call;
+    private final List<String> lines = new ArrayList<>();
+    private final Map<String, String> objections = new LinkedHashMap<>();
+
+    /** The node on which ids are changed, with the arguments for {@code setids}. */
+    private final Map<String, List<String>> idChanges = new LinkedHashMap<>();
+
+    /** The services that may be restarted for that. */
+    private List<String> restartable = List.of();
+
+    private InitPlan(DaemonContext context, InitAnswers answers, Call call) {
+        this.context = context;
+        this.answers = answers;
+        this.call = call;
+    }
+
+    /** Only the answers, without the slow examinations. */
+    static InitPlan ofAnswers(DaemonContext context, InitAnswers answers, Call call)
+            throws IOException, CommandFailed {
+        var plan = new InitPlan(context, answers, call);
+        plan.objections.putAll(answers.errors(_ -> true));
+        try {
+            if (InitAnswers.SELECT_NODES.stream().noneMatch(plan.objections::containsKey)) {
+                answers.requireImageSupport();
+            }
+        } catch (InitAnswers.Wrong wrong) {
+            plan.objections.putIfAbsent(wrong.key(), wrong.why());
+        } catch (CommandFailed lacking) {
+            plan.objections.putIfAbsent(InitAnswers.IMAGE, lacking.sentence());
+        }
+        return plan;
+    }
+
+    /**
+     * All questions must be answered.
+     *
+     * @param confirmed whether a person has seen and confirmed this plan
+     */
+    static InitPlan of(DaemonContext context, InitAnswers answers, Call call, boolean confirmed)
+            throws IOException, CommandFailed {
+        InitPlan plan = ofAnswers(context, answers, call);
+        plan.examine(confirmed);
+        return plan;
+    }
+
+    /** The same for answers that the dialog has checked one by one, and is about to confirm. */
+    static InitPlan ofChecked(DaemonContext context, InitAnswers answers, Call call)
+            throws IOException, CommandFailed {
+        var plan = new InitPlan(context, answers, call);
+        plan.examine(true);
+        return plan;
+    }
+
+    private void examine(boolean confirmed) throws IOException, CommandFailed {
+        if (answers.template().imports()) {
+            if (objections.isEmpty()) {
+                planImport();
+            }
+            return;
+        }
+        // These answers say what is compared, and with which node.
+        boolean comparable =
+                Stream.of("node", "code", "peer", "module", "directory", "source")
+                        .noneMatch(objections::containsKey);
+        if (!comparable || answers.needsCluster() || !answers.replicates()) {
+            return;
+        }
+        Cluster cluster = context.cluster().required();
+        for (String node : answers.nodes(cluster)) {
+            if (!node.equals(cluster.ownNode())) {
+                compareWith(node, confirmed);
+            }
+        }
+    }
+
+    private void planImport() throws IOException {
+        try {
+            lines.addAll(answers.template().plan());
+        } catch (CommandFailed refused) {
+            objections.put("import", refused.sentence());
+        }
+    }
+
+    private void compareWith(String peer, boolean confirmed) throws IOException, CommandFailed {
+        String xml =
+                FilledTemplate.has(answers.xml(), "DIRECTORY")
+                        ? FilledTemplate.withDirectories(answers.xml(), answers.directories())
+                        : answers.xml();
+        xml =
+                answers.template()
+                        .values()
+                        .fill(FilledTemplate.with(xml, "SERVICES", answers.services()));
+        ModuleConfig config = ModuleReader.read("", xml, Map.of()).value();
+        if (config == null || config.directories().isEmpty()) {
+            return; // Its delivery names the errors.
+        }
+        // The other node may be in production, unless its data is about to be replaced.
+        if (confirmed || starts() || call.has(InitOperations.SOURCE)) {
+            restartable = ModuleServices.started(config.user());
+        }
+        List<String> directories =
+                config.directories().stream().map(ReplicatedDirectory::directory).toList();
+        // A node with an earlier release can count its files only once it has the module.
+        var source = new SourceQuestion(answers, directories, new CollectedReports());
+        // A template may still create the data, so its nodes are compared again afterwards.
+        if (source.hasAllAnswers()
+                && source.isDoubtful()
+                && startsUnasked()
+                && !answers.template().isDeclared()) {
+            objections.put("source", source.doubt().sentence());
+        }
+        if (!source.source().equals(peer)) {
+            planIds(
+                    peer,
+                    config.directories(),
+                    answers.prepares() && source.hasAllAnswers() && !source.isDoubtful());
+        }
+        if (!answers.preparation().services().isEmpty()) {
+            var behind = LeftBehind.describe(context, peer, directories, answers.preparation());
+            lines.addAll(answers.template().render(behind));
+        }
+    }
+
+    /** {@code init verify} has no such option. */
+    private boolean starts() {
+        return call.arguments().operation().equals(InitOperations.INIT)
+                && call.has(InitOperations.START);
+    }
+
+    private boolean startsUnasked() {
+        return starts() && !call.has(InitOperations.DIALOG) && !call.has(Common.DRY_RUN);
+    }
+
+    private void planIds(String peer, List<ReplicatedDirectory> directories, boolean mayChange)
+            throws IOException, CommandFailed {
+        List<String> users =
+                answers.preparation().services().stream()
+                        .filter(each -> !each.dynamicUser())
+                        .map(ObservedService::user)
+                        .toList();
+        IdCorrections corrections = new IdComparison(context).with(peer, directories, users);
+        if (corrections.arguments().isEmpty()) {
+            return;
+        }
+        String accounts = "the " + corrections.accounts().english();
+        String obstacle = "";
+        if (mayChange) {
+            try {
+                String _ = onPeer(peer, InitOperations.CHECK_IDS, corrections.arguments());
+                idChanges.put(peer, corrections.arguments());
+                lines.add(
+                        "The ids are made equal on %s%s: %s."
+                                .formatted(
+                                        peer,
+                                        restartable.isEmpty()
+                                                ? ""
+                                                : ", which restarts the application's services there if they run",
+                                        accounts));
+                return;
+            } catch (CommandFailed refused) {
+                obstacle = " init does not change that, because " + refused.sentence() + ".";
+            }
+        }
+        String problem =
+                "%s, so the application could not use its files there.%s Run on %s: %s"
+                        .formatted(accounts, obstacle, peer, corrections.command());
+        if (corrections.fatal() && starts()) {
+            objections.put(IDS, problem);
+        } else if (corrections.fatal() && mayChange) {
+            lines.add("Warning: " + problem);
+        }
+    }
+
+    private String onPeer(String peer, Operation<Done> operation, List<String> ids)
+            throws IOException, CommandFailed {
+        var arguments =
+                operation
+                        .arguments()
+                        .with(InitOperations.IDS, ids)
+                        .with(InitOperations.SERVICES, String.join(",", restartable));
+        return context.client().sessions(call).call(peer, call.request(arguments));
+    }
+
+    List<String> lines() {
+        return List.copyOf(lines);
+    }
+
+    InitVerdict verdict() {
+        return new InitVerdict(objections, List.of(), objections.isEmpty() ? lines() : List.of());
+    }
+
+    /** Fails with all objections. */
+    InitPlan accepted() throws CommandFailed {
+        List<String> all = objections.values().stream().distinct().toList();
+        if (all.size() == 1) {
+            throw CommandFailed.invalid(all.getFirst());
+        }
+        if (!all.isEmpty()) {
+            throw CommandFailed.invalid(
+                    "nothing was changed, because:\n  - " + String.join("\n  - ", all));
+        }
+        return this;
+    }
+
+    void makeIdsEqual() throws IOException, CommandFailed {
+        for (var each : idChanges.entrySet()) {
+            String peer = each.getKey();
+            try {
+                onPeer(peer, InitOperations.SET_IDS, each.getValue())
+                        .lines()
+                        .forEach(line -> call.step(peer + ": " + line));
+            } catch (CommandFailed failed) {
+                throw new CommandFailed(Code.FAILED, "the ids cannot be made equal on " + peer)
+                        .because(failed.sentence());
+            }
+        }
+    }
+}
