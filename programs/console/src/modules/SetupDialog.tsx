@@ -31,12 +31,12 @@ import {
   withAnswer,
   withProposals,
 } from './answers';
-import { ImportPlan } from './ImportPlan';
 import { ImportProgress } from './ImportProgress';
 import type { Template } from './InstallDialog';
 import { baseName } from './installed';
 import { ItemList } from './ItemList';
-import { useImportPlan } from './useImportPlan';
+import { SetupPlan } from './SetupPlan';
+import { useSetupPlan } from './useSetupPlan';
 
 interface Props {
   template: Template;
@@ -66,7 +66,7 @@ export function SetupDialog({ template, connected, onSwitch, onCreated, onClose 
   const answers = withProposals(applicable(typed, questions), questions);
   const imports = query.data?.imports ?? false;
   const request = initRequest(template.name, answers);
-  const plan = useImportPlan(request);
+  const plan = useSetupPlan(request);
   const better = query.data?.betterTemplate;
   const valueOf = ({ key, defaultAnswer }: Question) => answers[key] ?? defaultAnswer;
   // The node applies the defaults, so they must be on the screen before the user confirms.
@@ -120,7 +120,7 @@ export function SetupDialog({ template, connected, onSwitch, onCreated, onClose 
       />
     );
   }
-  const needsPlan = imports && !plan.isAccepted;
+  const needsPlan = !plan.isAccepted;
 
   return (
     <ConfirmDialog
@@ -129,7 +129,7 @@ export function SetupDialog({ template, connected, onSwitch, onCreated, onClose 
       command={{ node: connected, text: initCommand(template.name, answers) }}
       isWide
       isDisabled={!isCurrent || !isComplete}
-      staysOpen={imports}
+      staysOpen={imports || needsPlan}
       run={needsPlan ? plan.load : create}
       onClose={onClose}
     >
@@ -142,7 +142,7 @@ export function SetupDialog({ template, connected, onSwitch, onCreated, onClose 
           <Stack hasGutter>{advanced.map(field)}</Stack>
         </ExpandableSection>
       )}
-      <ImportPlan verdict={plan.verdict} isLoading={plan.isLoading} />
+      <SetupPlan verdict={plan.verdict} isLoading={plan.isLoading} />
     </ConfirmDialog>
   );
 }

@@ -18,13 +18,21 @@ interface Props {
 export function SetupResult(props: Props) {
   const { t } = useTranslation('modules');
   const { module } = props.job.job;
-  const { connection } = props.job.result as Schema<'InitOutcome'>;
+  const { connection, errors } = props.job.result as Schema<'InitOutcome'>;
   return (
     <Stack hasGutter>
-      <Alert variant="success" isInline component="h2" title={t('setup.created', { module })}>
-        {t(props.imported ? 'import.copied' : 'setup.source', { node: props.connected })}
-      </Alert>
-      <StartOffer module={module} />
+      {errors.length > 0 ? (
+        <Alert variant="danger" isInline component="h2" title={t('setup.unfit', { module })}>
+          <Output text={errors.join('\n')} />
+        </Alert>
+      ) : (
+        <>
+          <Alert variant="success" isInline component="h2" title={t('setup.created', { module })}>
+            {t(props.imported ? 'import.copied' : 'setup.source', { node: props.connected })}
+          </Alert>
+          <StartOffer module={module} />
+        </>
+      )}
       {connection && (
         <div role="group" aria-label={t('setup.connect')}>
           <p>{t('setup.connect')}</p>

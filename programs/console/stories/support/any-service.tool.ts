@@ -28,7 +28,7 @@ test('from the name of a service to a running mirror', async ({ page }) => {
   await dialog.getByLabel('Virtual IP address').fill('10.1.0.101');
   await addService('influks');
   await expect(dialog).toContainText('systemd has no service influks');
-  await expect(button('Create the module')).toBeDisabled();
+  await expect(button('Show the plan')).toBeDisabled();
   await box('influks').click();
   await box(/^influxdb/).check();
   await expect(box('/var/lib/influxdb')).toBeChecked();
@@ -36,7 +36,8 @@ test('from the name of a service to a running mirror', async ({ page }) => {
   await expect(dialog.getByLabel('TCP ports')).toHaveValue('8086');
   await expect(dialog).toContainText('runs as the user influxdb');
   await review(page, 'setup-service');
-  await button('Create the module').click();
+  await button('Show the plan').click();
+  await button('Create the module').click({ timeout: TRANSITION });
 
   await button('Start influxdb for the first time').click({ timeout: TRANSITION });
   await dialog.getByRole('radio', { name: 'node1' }).check();

@@ -27,11 +27,12 @@ test('from the catalog to a running database', async ({ page }) => {
   await dialog.getByLabel('Database and user').fill('shop');
   await dialog.getByLabel('Password of that user').fill(PASSWORD);
   await expect(dialog.getByLabel('Network from which')).toHaveValue('10.1.0.0/24');
-  await button('Create the module').click();
+  await button('Show the plan').click();
   await expect(dialog).toContainText('10.1.0.2 is not free');
   await dialog.getByLabel('Virtual IP address').fill('10.1.0.103');
   await review(page, 'setup-postgresql');
-  await button('Create the module').click();
+  await button('Show the plan').click();
+  await button('Create the module').click({ timeout: TRANSITION });
 
   const connection = page.getByRole('group', { name: 'clients connect' }).locator('code');
   await writeFile(CONNECTION_FILE, await connection.innerText({ timeout: TRANSITION }));

@@ -21,7 +21,8 @@ test('three running services become one mirror', async ({ page }) => {
   });
   await dialog.getByLabel('URL of a page').fill('http://blog.example/');
   await review(page, 'stack-setup');
-  await button('Create the module').click();
+  await button('Show the plan').click();
+  await button('Create the module').click({ timeout: TRANSITION });
 
   await button('Start blog for the first time').click({ timeout: TRANSITION });
   await dialog.getByRole('radio', { name: 'node1' }).check();

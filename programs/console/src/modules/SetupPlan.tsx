@@ -7,8 +7,8 @@ function reveal(element: HTMLElement | null) {
   element?.scrollIntoView({ block: 'start' });
 }
 
-/** What the import will do, or all that speaks against it. */
-export function ImportPlan(props: { verdict?: Schema<'InitVerdict'>; isLoading: boolean }) {
+/** What init will do besides creating the module, or all that speaks against it. */
+export function SetupPlan(props: { verdict?: Schema<'InitVerdict'>; isLoading: boolean }) {
   const { t } = useTranslation('modules');
   const { verdict } = props;
   if (props.isLoading)
@@ -23,7 +23,7 @@ export function ImportPlan(props: { verdict?: Schema<'InitVerdict'>; isLoading: 
     ...verdict.unanswered.map((key) => t('import.unanswered', { key })),
   ];
   return (
-    <section ref={reveal} aria-label={t('import.plan')} className="sk-import-plan">
+    <section ref={reveal} aria-label={t('import.plan')} className="sk-setup-plan">
       {objections.length > 0 ? (
         <Alert variant="danger" isInline role="alert" component="p" title={t('import.refused')}>
           <Output text={objections.join('\n')} />
@@ -33,7 +33,11 @@ export function ImportPlan(props: { verdict?: Schema<'InitVerdict'>; isLoading: 
           <Title headingLevel="h2" size="md">
             {t('import.plan')}
           </Title>
-          <Output text={verdict.plan.join('\n')} />
+          {verdict.plan.length > 0 ? (
+            <Output text={verdict.plan.join('\n')} />
+          ) : (
+            <p>{t('setup.fits')}</p>
+          )}
         </>
       )}
     </section>

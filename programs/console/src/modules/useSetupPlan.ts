@@ -5,7 +5,7 @@ import type { initRequest } from './answers';
 type Request = ReturnType<typeof initRequest>;
 
 /** Has the nodes check the answers. The verdict is valid only until one of them changes. */
-export function useImportPlan(request: Request) {
+export function useSetupPlan(request: Request) {
   const check = useMutation({
     mutationFn: (body: Request) => result(api().POST('/init/verify', { body })),
   });
