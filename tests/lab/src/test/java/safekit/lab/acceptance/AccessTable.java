@@ -29,7 +29,7 @@ record AccessTable(ApiContract contract, String module, String ownAddress) {
 
     /** Actions that cannot be sent to another node, and do no harm with these arguments. */
     private static final Set<String> RUN_HERE =
-            Set.of("init", "init questions", "cluster invite", "cluster join");
+            Set.of("init", "init questions", "init verify", "cluster invite", "cluster join");
 
     /** Neither can these, which do nothing with a name that no target can have. */
     private static final String TARGETS = "/notifications/(test|\\w+/\\{name})";
