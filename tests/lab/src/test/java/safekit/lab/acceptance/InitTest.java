@@ -152,8 +152,9 @@ class InitTest {
                 "--url",
                 "wiki.example:8099"
             };
-            String verify = "safekit init verify -m app --services service1 --ip %s --directory %s";
-            paste(node1, verify.formatted(free, node1.host().disk().resolve(DIRECTORY))).orThrow();
+            String verify = "safekit init verify -m app --services service1 --ip " + free;
+            paste(node1, verify + " --directory " + node1.host().disk().resolve(DIRECTORY))
+                    .orThrow();
             Drills.serveRedirect(node1);
             Outcome accepted = init(node1, second).orThrow();
             assertThat(accepted.err()).contains("http://wiki.example:8098/gone");
