@@ -6783,7 +6783,7 @@ paths:
       tags:
       - modules
       summary: Copy files that cannot be replicated to the other node of a mirror
-      description: The files that it replaces are saved in SAFEVAR/replaced-files on that node. It refuses host keys and other files that belong to a node.
+      description: In a module with synced files, their later changes follow by themselves. The files that it replaces are saved in SAFEVAR/replaced-files on that node. It refuses host keys and other files that belong to a node.
       x-role: Admin
       x-operation: module copy-files
       x-command: safekit module copy-files -m AM FILE...

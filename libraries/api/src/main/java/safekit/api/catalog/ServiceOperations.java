@@ -30,6 +30,8 @@ public final class ServiceOperations {
     public static final Parameter<Long> TRANSFER = Parameter.longNumber("transfer").required();
     public static final Parameter<byte[]> CHUNK = Parameter.bytes("chunk");
     public static final Parameter<Boolean> REPLACES = Parameter.flag("replaces");
+    public static final Parameter<List<String>> CHOSEN = Parameter.list("chosen");
+    public static final Parameter<Boolean> CLAIMS = Parameter.flag("claims");
 
     public static final Parameter<List<String>> COMMAND =
             Parameter.list("command")
@@ -82,7 +84,7 @@ public final class ServiceOperations {
             SUBJECT.action("module copy-files", Role.ADMIN)
                     .summary("copy files that cannot be replicated to the other node of a mirror")
                     .description(
-                            "The files that it replaces are saved in SAFEVAR/replaced-files on that node. It refuses host keys and other files that belong to a node.")
+                            "In a module with synced files, their later changes follow by themselves. The files that it replaces are saved in SAFEVAR/replaced-files on that node. It refuses host keys and other files that belong to a node.")
                     .with(Common.MODULE, FILES)
                     .example(
                             "safekit module copy-files /etc/default/slapd -m ldap",
@@ -99,6 +101,18 @@ public final class ServiceOperations {
             SUBJECT.unauditedPeerAction("files receive")
                     .summary("store a part of an archive of files, or unpack it")
                     .with(TRANSFER, CHUNK, REPLACES)
+                    .add();
+
+    public static final Operation<Done> CHOOSE_FILES =
+            SUBJECT.unauditedPeerAction("files choose")
+                    .summary("let this node's versions of files become a module's, or be replaced")
+                    .with(Common.MODULE, CHOSEN, CLAIMS)
+                    .add();
+
+    public static final Operation<Done> SYNC_FILES =
+            SUBJECT.unauditedPeerAction("files sync")
+                    .summary("store or install a module's synced files now")
+                    .with(Common.MODULE)
                     .add();
 
     private ServiceOperations() {}

@@ -35,6 +35,7 @@ public final class FileEvents implements AutoCloseable {
     private static final int FAN_NONBLOCK = 0x2;
     private static final int FAN_REPORT_DFID_NAME = 0xc00;
     private static final int FAN_MARK_ADD = 0x1;
+    private static final int FAN_MARK_DONT_FOLLOW = 0x4;
     private static final int FAN_MARK_FLUSH = 0x80;
     private static final int FAN_MARK_FILESYSTEM = 0x100;
     private static final int FAN_CLOSE_WRITE = 0x8;
@@ -109,17 +110,38 @@ public final class FileEvents implements AutoCloseable {
     /** Watches the whole file system that is mounted there, in all mount namespaces. */
     public void watch(Path mountPoint) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
-            long path = arena.allocateFrom(mountPoint.toString()).address();
-            long status = arena.allocate(STATFS_BYTES, 8).address();
-            STATFS.run(path, status);
-            fileSystemIds.put(mountPoint, Memory.longAt(status + STATFS_FSID));
+            long path = register(mountPoint, arena);
             MARK.run(
                     descriptor, FAN_MARK_ADD | FAN_MARK_FILESYSTEM, mask, Files.NO_DIRECTORY, path);
         }
     }
 
+    private long register(Path mountPoint, Arena arena) throws IOException {
+        long path = arena.allocateFrom(mountPoint.toString()).address();
+        long status = arena.allocate(STATFS_BYTES, 8).address();
+        STATFS.run(path, status);
+        fileSystemIds.put(mountPoint, Memory.longAt(status + STATFS_FSID));
+        return path;
+    }
+
+    /** Watches one file, or the files directly in a directory, of the file system mounted there. */
+    public void watch(Path mountPoint, Path file) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            if (!fileSystemIds.containsKey(mountPoint)) {
+                long _ = register(mountPoint, arena);
+            }
+            MARK.run(
+                    descriptor,
+                    FAN_MARK_ADD | FAN_MARK_DONT_FOLLOW,
+                    mask | (java.nio.file.Files.isDirectory(file) ? FAN_EVENT_ON_CHILD : 0),
+                    Files.NO_DIRECTORY,
+                    arena.allocateFrom(file.toString()).address());
+        }
+    }
+
     public void watchNothing() throws IOException {
         MARK.run(descriptor, FAN_MARK_FLUSH | FAN_MARK_FILESYSTEM, 0, Files.NO_DIRECTORY, 0);
+        MARK.run(descriptor, FAN_MARK_FLUSH, 0, Files.NO_DIRECTORY, 0);
         fileSystemIds.clear();
     }
 

@@ -70,7 +70,7 @@ class WrittenFilesTest {
                 var reads = FileEvents.ofReads()) {
             Path read = Files.writeString(directory.resolve("read"), "data");
             events.watch(directory);
-            reads.watch(directory);
+            reads.watch(directory, read);
             Path draft = Files.writeString(directory.resolve("draft"), Files.readString(read));
             Path saved =
                     Files.move(

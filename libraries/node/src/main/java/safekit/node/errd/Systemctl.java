@@ -26,10 +26,15 @@ public record Systemctl(String program, Path root) {
      * that matches, possibly none.
      */
     public List<SystemdUnit> show(List<String> names) throws IOException {
+        return show(names, SystemdUnit.PROPERTIES);
+    }
+
+    /** The same with other properties, which commas separate. */
+    public List<SystemdUnit> show(List<String> names, String properties) throws IOException {
         if (names.isEmpty()) {
             return List.of();
         }
-        var arguments = new ArrayList<>(List.of("show", "--property=" + SystemdUnit.PROPERTIES));
+        var arguments = new ArrayList<>(List.of("show", "--property=" + properties));
         arguments.add("--");
         arguments.addAll(names);
         return SystemdUnit.parse(run(arguments));

@@ -32,7 +32,10 @@ public record SystemdUnit(Map<String, String> properties) {
             block.lines()
                     .map(line -> line.split("=", 2))
                     .filter(line -> line.length == 2)
-                    .forEach(line -> properties.put(line[0], line[1]));
+                    .forEach(
+                            line ->
+                                    properties.merge(
+                                            line[0], line[1], (one, next) -> one + "\n" + next));
             if (!properties.isEmpty()) {
                 units.add(new SystemdUnit(properties));
             }
@@ -187,7 +190,8 @@ public record SystemdUnit(Map<String, String> properties) {
         return list("Before");
     }
 
-    private String property(String name) {
+    /** A property that occurs several times has a line for each. */
+    public String property(String name) {
         return properties.getOrDefault(name, "");
     }
 

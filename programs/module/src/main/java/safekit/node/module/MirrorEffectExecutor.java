@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -73,6 +74,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
     private @Nullable Heartbeats heartbeats;
     private Witnesses witnesses;
     private @Nullable Rfs rfs;
+    private final boolean hasSyncedFiles;
     private final ProtectionWatch protectionWatch = new ProtectionWatch();
     private ConfiguredProtection protection;
     private volatile MirrorState state;
@@ -93,6 +95,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         this.addresses = addresses;
         this.loop = loop;
         rfs = setup.config().rfs();
+        hasSyncedFiles = rfs != null && rfs.fileStore().isPresent();
         sync = new SyncWatch(rfs, parts);
         state = MirrorState.idle(setup.settings(), generationFile.generation());
         Duration timeout = Duration.ofNanos(setup.settings().timeoutNanos());
@@ -319,6 +322,10 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
     private boolean runTask(Task step) throws IOException {
         switch (step) {
             case Task.Script(var call) -> {
+                if (hasSyncedFiles
+                        && List.of(Family.prim.start(), Family.prim.stop()).contains(call.name())) {
+                    FileSync.run(parts.home(), parts.journal()::write);
+                }
                 return parts.scripts().run(call);
             }
             case Task.Check _ -> replication.check();

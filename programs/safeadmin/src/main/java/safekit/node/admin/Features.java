@@ -8,9 +8,11 @@ import safekit.node.admin.backup.BackupFeature;
 import safekit.node.admin.cluster.ClusterFeature;
 import safekit.node.admin.config.ConfigFeature;
 import safekit.node.admin.control.ControlFeature;
+import safekit.node.admin.coverage.ComparisonMonitor;
 import safekit.node.admin.coverage.CoverageFeature;
 import safekit.node.admin.data.DataFeature;
 import safekit.node.admin.drill.DrillFeature;
+import safekit.node.admin.files.FilesFeature;
 import safekit.node.admin.health.HealthFeature;
 import safekit.node.admin.imports.ImportFeature;
 import safekit.node.admin.init.InitFeature;
@@ -62,7 +64,10 @@ final class Features {
         var config = daemon.add(new ConfigFeature(context, board, daemon.pairs, daemon::publish));
         var cluster = daemon.add(new ClusterFeature(context, board, daemon.listener));
         var health = daemon.add(new HealthFeature(context, board, local.conditions()));
-        daemon.add(new CoverageFeature(context, board));
+        var files = daemon.add(new FilesFeature(context, board));
+        var comparisons = new ComparisonMonitor(context, board, files::pathsOf);
+        daemon.add(new CoverageFeature(context, board, comparisons));
+        health.addRisks(comparisons::leftBehind);
         var status =
                 daemon.add(new MonitoringFeature(context, board, boots, local, records)).status();
         daemon.add(new DrillFeature(context, board, boots, records, status, health));

@@ -1,6 +1,7 @@
 package safekit.core.diagnostics.health;
 
 import safekit.core.diagnostics.problem.Problem;
+import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.Condition;
 
 /**
@@ -91,6 +92,20 @@ public sealed interface Fact {
 
     /** A configuration file of a service outside the replicated directories. */
     record ConfigFile(String service, String path, String digest) implements Fact {}
+
+    /**
+     * A directory or file that differs on the standby, and that the application is not known to
+     * use.
+     *
+     * @param complete false if it has more files than were counted
+     */
+    record LeftBehind(String path, long bytes, boolean complete) implements Fact {
+        public Text describe() {
+            String size =
+                    bytes < 10L << 20 ? Math.ceilDiv(bytes, 1024) + " KiB" : (bytes >> 20) + " MiB";
+            return Text.phrase(complete ? "behind.place" : "behind.large", path, size);
+        }
+    }
 
     /** The interface that connects this node to a network of the cluster. */
     record Link(String lan, String device, long mtu) implements Fact {}

@@ -32,6 +32,7 @@ public final class FactCodec {
                     Map.entry(Fact.InstalledPackage.class, "package"),
                     Map.entry(Fact.BrokenPackage.class, "brokenpackage"),
                     Map.entry(Fact.ConfigFile.class, "file"),
+                    Map.entry(Fact.LeftBehind.class, "leftbehind"),
                     Map.entry(Fact.Link.class, "link"),
                     Map.entry(Fact.Port.class, "port"),
                     Map.entry(Fact.Heartbeat.class, "heartbeat"),

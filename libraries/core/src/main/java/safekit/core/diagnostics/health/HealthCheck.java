@@ -34,6 +34,7 @@ public final class HealthCheck {
             requirements(answered, new CheckLog(Check.REQUIREMENTS, results));
             OwnerChecks.compare(module, reference, answered, new CheckLog(Check.OWNERS, results));
             new ServiceChecks(module, reference, answered).compare(results);
+            answered.forEach(node -> leftBehind(node, results));
             StorageChecks.compare(reference, answered, results);
             NetworkChecks.compare(module, answered, results);
             SetupChecks.compare(answered, new CheckLog(Check.SETUP, results));
@@ -63,6 +64,16 @@ public final class HealthCheck {
         return nodes.stream()
                 .reduce((best, next) -> rank.compare(next, best) > 0 ? next : best)
                 .orElseThrow();
+    }
+
+    /** This is no warning, because most of it belongs to other programs. */
+    private static void leftBehind(NodeFacts node, List<CheckResult> results) {
+        List<Text> places =
+                node.all(Fact.LeftBehind.class).stream().map(Fact.LeftBehind::describe).toList();
+        if (!places.isEmpty()) {
+            Text text = phrase("ok.leftBehind", node.node(), CheckResult.abridge(places, ", "));
+            results.add(new CheckResult(Level.OK, Check.CONFIGURATION, text, null));
+        }
     }
 
     private static boolean hasNewestData(NodeFacts node) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -50,7 +51,10 @@ record ServiceChecks(CheckedModule module, NodeFacts reference, List<NodeFacts> 
         // counts.
         if (nodes.stream()
                 .flatMap(node -> node.all(Fact.Risk.class).stream())
-                .noneMatch(risk -> risk.problem().code() == ProblemCode.STANDBY_DIFFERS)) {
+                .map(risk -> risk.problem().code())
+                .noneMatch(
+                        Set.of(ProblemCode.STANDBY_DIFFERS, ProblemCode.FILE_NOT_SYNCED)
+                                ::contains)) {
             pairwise(Topic.CONFIGURATION, this::configuration, phrase("ok.configuration"), files);
         }
     }

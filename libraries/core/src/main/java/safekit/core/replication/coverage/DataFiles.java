@@ -61,7 +61,8 @@ public final class DataFiles {
                             + "|var/(backups|db|mail|spool/mail)(?=/$)"
                             + "|var/lib/(apt|dbus|dhcp|dnf|dpkg|misc|NetworkManager|rpm|sss|sudo)"
                             + "|etc/([^/]+\\.d|alternatives|apparmor|apt|cron[^/]*|dbus-1|default|dhcp"
-                            + "|network|NetworkManager|pki|security|selinux|ssh|ssl|sysconfig|udev|xdg))/");
+                            + "|bash_completion|init|logcheck|network|NetworkManager|pki|ppp|resolvconf"
+                            + "|security|selinux|ssh|ssl|sv|sysconfig|systemd|udev|ufw|xdg))/");
 
     /** Shared or not, these hold the files of the servers whose templates name them. */
     private static final Pattern OF_SERVERS =
@@ -99,6 +100,15 @@ public final class DataFiles {
                 && isData(file)
                 && !location(file, others).equals(file)
                 && !MACHINE.matcher(directory + "/").lookingAt();
+    }
+
+    /**
+     * The directory of /etc that an application has to itself, such as /etc/mysql for
+     * /etc/mysql/mariadb.cnf; otherwise the file. Administrators add files there.
+     */
+    public static String settingsRoot(String file) {
+        String directory = file.replaceFirst("^(/etc/[^/]+)/.*", "$1");
+        return MACHINE.matcher(directory + "/").lookingAt() ? file : directory;
     }
 
     public static boolean isData(String file) {

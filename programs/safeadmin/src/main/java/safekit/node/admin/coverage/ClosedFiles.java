@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +17,12 @@ import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.mount.Mount;
+import safekit.linux.mount.MountTable;
 import safekit.linux.process.ControlGroup;
 import safekit.linux.sys.ProcFile;
 import safekit.linux.watch.FileEvents;
 
-/** Collects the files that applications write and close between two scans, on its own thread. */
+/** Collects the files that applications close between two scans, on its own thread. */
 final class ClosedFiles {
     private static final System.Logger LOG = System.getLogger(ClosedFiles.class.getName());
     private static final int MAX_FILES = 2000;
@@ -33,6 +35,7 @@ final class ClosedFiles {
     private static final Duration BATCH_INTERVAL = Duration.ofMillis(50);
 
     private final Predicate<ControlGroup> isApplication;
+    private final boolean ofReads;
     private final Map<FileEvents.Name, Writer> collected = new ConcurrentHashMap<>();
     private final Map<String, Integer> filesPerDirectory = new ConcurrentHashMap<>();
 
@@ -44,7 +47,11 @@ final class ClosedFiles {
 
     private record Writer(ControlGroup group, String program, Deadline expiry) {}
 
-    ClosedFiles(Predicate<ControlGroup> isApplication) {
+    /**
+     * @param ofReads whether it collects the files that were read, instead of the written ones
+     */
+    ClosedFiles(Predicate<ControlGroup> isApplication, boolean ofReads) {
+        this.ofReads = ofReads;
         this.isApplication = isApplication;
     }
 
@@ -70,11 +77,26 @@ final class ClosedFiles {
         }
     }
 
+    /** Watches these files and directories from now on, and no others. */
+    void watch(List<Path> places, MountTable mounts) throws IOException {
+        if (events != null) {
+            events.watchNothing();
+        }
+        for (Path place : places) {
+            try {
+                Mount mount = Objects.requireNonNull(mounts.containing(place));
+                started().watch(Path.of(mount.point()), place);
+            } catch (IOException removedOrUnsupported) {
+                LOG.log(System.Logger.Level.DEBUG, "{0}: {1}", place, removedOrUnsupported);
+            }
+        }
+    }
+
     private FileEvents started() throws IOException {
         if (events == null) {
-            var source = new FileEvents();
+            FileEvents source = ofReads ? FileEvents.ofReads() : new FileEvents();
             events = source;
-            Threads.start("closed files", () -> collect(source));
+            Threads.start(ofReads ? "read files" : "closed files", () -> collect(source));
         }
         return events;
     }

@@ -6,7 +6,9 @@ import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.problem.ProblemBoard;
 
 /** Looks for data and files that the standby lacks. */
-public record CoverageFeature(DaemonContext context, ProblemBoard board) implements Feature {
+public record CoverageFeature(
+        DaemonContext context, ProblemBoard board, ComparisonMonitor comparisons)
+        implements Feature {
     @Override
     public void register(Handlers handlers) {
         new StandbyFiles(context).register(handlers);
@@ -14,7 +16,6 @@ public record CoverageFeature(DaemonContext context, ProblemBoard board) impleme
 
     @Override
     public void start() {
-        var comparisons = new ComparisonMonitor(context, board);
         board.addSource(CoverageMonitor.SUBJECT, new CoverageMonitor(context, comparisons));
         comparisons.start();
     }

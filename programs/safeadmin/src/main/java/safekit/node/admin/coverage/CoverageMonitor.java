@@ -44,8 +44,8 @@ final class CoverageMonitor implements ProblemBoard.Source {
     /** The applications of the modules that are primary here. {@link ClosedFiles} reads it too. */
     private final Map<String, Application> running = new ConcurrentHashMap<>();
 
-    private final ClosedFiles closedFiles = new ClosedFiles(this::isApplication);
-    private final ReadSample reads = new ReadSample(this::isApplication);
+    private final ClosedFiles closedFiles = new ClosedFiles(this::isApplication, false);
+    private final ClosedFiles readFiles = new ClosedFiles(this::isApplication, true);
     private final Map<String, Findings> findings = new HashMap<>();
     private Deadline nextScan = Deadline.after(Duration.ZERO);
     private @Nullable MountTable lastMounts;
@@ -159,7 +159,11 @@ final class CoverageMonitor implements ProblemBoard.Source {
 
     private void scan(List<Mirror> mirrors, MountTable mounts) throws IOException {
         Map<ControlGroup, List<WrittenFile>> closed = closedFiles.take();
-        Map<String, ControlGroup> read = reads.next(running.isEmpty() ? List.of() : disks(mounts));
+        Map<ControlGroup, List<WrittenFile>> read = readFiles.take();
+        List<Path> places = running.isEmpty() ? List.of() : comparisons.takePlacesToWatch();
+        if (places != null) {
+            readFiles.watch(places, mounts);
+        }
         Map<ControlGroup, List<Long>> members =
                 running.isEmpty() ? Map.of() : ControlGroup.members();
         for (Mirror mirror : mirrors) {
@@ -169,8 +173,9 @@ final class CoverageMonitor implements ProblemBoard.Source {
                 comparisons.wereRead(
                         mirror.name(),
                         read.entrySet().stream()
-                                .filter(each -> application.includes(each.getValue()))
-                                .map(Map.Entry::getKey)
+                                .filter(each -> application.includes(each.getKey()))
+                                .flatMap(each -> each.getValue().stream())
+                                .map(WrittenFile::path)
                                 .toList());
                 written.addAll(application.openFiles(members, mounts, mirror.replicated()));
                 closed.entrySet().stream()

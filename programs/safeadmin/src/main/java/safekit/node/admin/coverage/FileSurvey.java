@@ -16,13 +16,13 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import safekit.core.config.module.replication.Paths;
@@ -31,7 +31,11 @@ import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.file.FileTree;
 import safekit.linux.file.PinnedPath;
 import safekit.linux.mount.MountTable;
+import safekit.linux.process.ControlGroup;
 import safekit.node.admin.platform.module.PathAccount;
+import safekit.node.errd.ModuleServices;
+import safekit.node.errd.ResolvedService;
+import safekit.node.errd.SystemdUnit;
 
 /**
  * Finds the files that an application uses. It starts from its services, and follows symbolic links
@@ -42,6 +46,7 @@ import safekit.node.admin.platform.module.PathAccount;
  * something that is not its own.
  */
 public final class FileSurvey {
+    private static final int PROCESSES_PER_GROUP = 4;
     private static final int MAX_VISITED = 60_000;
     private static final int MAX_ENTRIES_PER_TREE = 30_000;
     private static final int MAX_ENTRIES_PER_REPLICATED_TREE = 2000;
@@ -74,6 +79,7 @@ public final class FileSurvey {
     private final Set<String> closedDirectories = new TreeSet<>();
     private final Map<PathAccount, Set<Integer>> groups = new HashMap<>();
     private final Set<String> named = new LinkedHashSet<>();
+    private final Set<String> declared = new HashSet<>();
     private final Set<String> files = new LinkedHashSet<>();
     private final Set<String> jobScripts = new LinkedHashSet<>();
     private final Set<String> directories = new TreeSet<>();
@@ -82,12 +88,14 @@ public final class FileSurvey {
     /**
      * @param compared the custom files, and the names of the packages of the others
      * @param custom the files that no package has supplied like this
+     * @param own the custom files that are not withheld, and the settings that its units name
      * @param directoryOwners the user of each directory near the top of the unreplicated ones
      * @param withheld some of the custom files, and directories that were not entered
      */
     public record Result(
             List<String> compared,
             List<String> custom,
+            List<String> own,
             Map<String, String> directoryOwners,
             Set<String> withheld) {}
 
@@ -101,14 +109,33 @@ public final class FileSurvey {
     }
 
     public void add(List<String> services, Collection<String> paths) throws IOException {
-        for (NamedPath each :
-                ServiceFiles.of(
-                        services.stream().filter(each -> each.endsWith(".timer")).toList())) {
-            addJob(each);
+        Map<ControlGroup, List<Long>> members =
+                services.isEmpty() ? Map.of() : ControlGroup.members();
+        for (ResolvedService service : ModuleServices.resolve(services)) {
+            var units = new ArrayList<>(service.allUnits().stream().map(SystemdUnit::id).toList());
+            boolean isJob = service.name().endsWith(".timer");
+            if (isJob) {
+                Declarations.of(units).words("Triggers").forEach(units::add);
+            }
+            for (String each :
+                    Declarations.of(units)
+                            .files(service.realName().replaceFirst("\\.service$", ""))) {
+                if (isJob) {
+                    addJob(NamedPath.byRoot(each));
+                } else {
+                    open.add(NamedPath.byRoot(each));
+                }
+                if (each.startsWith("/etc/")
+                        && UsedFiles.holdsSettings(each)
+                        && !each.startsWith("/etc/init.d/")) {
+                    declared.add(each);
+                }
+            }
+            members.entrySet().stream()
+                    .filter(group -> !isJob && units.contains(group.getKey().unit()))
+                    .flatMap(group -> group.getValue().stream().sorted().limit(PROCESSES_PER_GROUP))
+                    .forEach(pid -> open.addAll(NamedPath.usedBy(pid)));
         }
-        open.addAll(
-                ServiceFiles.of(
-                        services.stream().filter(each -> !each.endsWith(".timer")).toList()));
         paths.forEach(each -> open.add(NamedPath.byRoot(each)));
         followAll();
     }
@@ -118,31 +145,33 @@ public final class FileSurvey {
      * program reads its settings there without naming them, as PHP does in Apache.
      */
     public void addPackagedSettings() throws IOException {
-        Set<String> packages =
-                PackagedFiles.withoutBaseSystem(
-                        PackagedFiles.owners(named).entrySet().stream()
-                                .filter(each -> accepted.contains(each.getKey()))
-                                .filter(each -> !UsedFiles.isSharedLibrary(each.getKey()))
-                                .map(each -> each.getValue().name())
-                                .collect(Collectors.toSet()));
+        var packages = new HashSet<String>();
+        for (var each : Packages.owners(named).entrySet()) {
+            if (accepted.contains(each.getKey())
+                    && !UsedFiles.isSharedLibrary(each.getKey())
+                    && !Packages.isBaseSystem(each.getValue().name())) {
+                packages.add(each.getValue().name());
+            }
+        }
         // Another server, such as the one behind sendmail, belongs to its node.
-        Map<String, Set<String>> units =
-                PackagedFiles.shippers(
-                        path ->
-                                path.startsWith("/usr/lib/systemd/system/")
-                                        && path.endsWith(".service"));
+        Map<String, Set<String>> layout = Packages.layout();
         var servers = new HashSet<String>();
-        units.values().forEach(servers::addAll);
-        named.forEach(each -> servers.removeAll(units.getOrDefault(each, Set.of())));
+        layout.keySet().stream()
+                .filter(path -> path.matches("/usr/lib/systemd/system/.*\\.service"))
+                .forEach(unit -> servers.addAll(layout.getOrDefault(unit, Set.of())));
+        named.stream()
+                .filter(path -> path.endsWith(".service"))
+                .forEach(unit -> servers.removeAll(layout.getOrDefault(unit, Set.of())));
         packages.removeAll(servers);
-        PackagedFiles.shippers(path -> path.startsWith("/etc/") && !path.contains("-available/"))
-                .forEach(
-                        (path, shippers) -> {
-                            if (packages.containsAll(shippers)
-                                    && Files.isDirectory(Path.of(path))) {
-                                open.add(NamedPath.byRoot(path));
-                            }
-                        });
+        layout.forEach(
+                (path, shippers) -> {
+                    if (path.startsWith("/etc/")
+                            && !path.contains("-available/")
+                            && packages.containsAll(shippers)
+                            && Files.isDirectory(Path.of(path))) {
+                        open.add(NamedPath.byRoot(path));
+                    }
+                });
         followAll();
     }
 
@@ -178,15 +207,28 @@ public final class FileSurvey {
                 && (Files.isExecutable(file)
                         || job.path().matches("/etc/.*|.*\\.(sh|php|py|pl|rb|js|jar)"))) {
             NamedPath program = job.leadingTo(PathAccount.resolve(file));
-            if (addFile(program) && !program.withheld() && Files.size(file) <= MAX_SETTINGS_BYTES) {
-                String text =
-                        new String(
-                                PinnedPath.read(Path.of(program.path()), MAX_SETTINGS_BYTES),
-                                StandardCharsets.UTF_8);
-                if (text.startsWith("#!")) {
-                    jobScripts.add(text);
-                }
+            if (addFile(program) && !program.withheld()) {
+                scriptText(Path.of(program.path())).ifPresent(jobScripts::add);
             }
+        }
+    }
+
+    /** Empty unless the file is a script of moderate size. */
+    public static Optional<String> scriptText(Path file) throws IOException {
+        return text(file).filter(text -> text.startsWith("#!"));
+    }
+
+    private static Optional<String> text(Path file) throws IOException {
+        try {
+            return Files.isRegularFile(file) && Files.size(file) <= MAX_SETTINGS_BYTES
+                    ? Optional.of(
+                                    new String(
+                                            PinnedPath.read(file, MAX_SETTINGS_BYTES),
+                                            StandardCharsets.UTF_8))
+                            .filter(text -> text.indexOf(0) < 0)
+                    : Optional.empty();
+        } catch (PinnedPath.UntrustedLink foreign) {
+            return Optional.empty();
         }
     }
 
@@ -332,25 +374,24 @@ public final class FileSurvey {
      */
     private void readSettings(NamedPath settings, boolean mayBeScript) throws IOException {
         Path file = Path.of(settings.path());
-        boolean isSettings = UsedFiles.holdsSettings(settings.path());
-        if ((isSettings || mayBeScript) && Files.size(file) <= MAX_SETTINGS_BYTES) {
-            String text =
-                    new String(PinnedPath.read(file, MAX_SETTINGS_BYTES), StandardCharsets.UTF_8);
-            if (text.indexOf(0) < 0 && (isSettings || text.startsWith("#!"))) {
-                NamedPath source = settings.chosenBy(PathAccount.of(file).stream().toList());
-                UsedFiles.pathsIn(text).forEach(each -> open.add(source.leadingTo(each)));
-            }
+        Optional<String> text =
+                UsedFiles.holdsSettings(settings.path())
+                        ? text(file)
+                        : mayBeScript ? scriptText(file) : Optional.empty();
+        if (text.isPresent()) {
+            NamedPath source = settings.chosenBy(PathAccount.of(file).stream().toList());
+            UsedFiles.pathsIn(text.get()).forEach(each -> open.add(source.leadingTo(each)));
         }
     }
 
     public Result result() throws IOException {
         files.removeIf(file -> isIn(covered, file) || isIn(ignored, file));
-        Map<String, PackagedFiles.Owner> owners = PackagedFiles.owners(files);
+        Map<String, Packages.Owner> owners = Packages.owners(files);
         var custom = new ArrayList<String>();
         var packages = new TreeSet<String>();
         var counts = new HashMap<String, Integer>();
         for (String file : files) {
-            PackagedFiles.Owner owner = owners.get(file);
+            Packages.Owner owner = owners.get(file);
             if (owner == null || owner.edited()) {
                 // One difference is enough to replicate a directory, but files are copied one by
                 // one.
@@ -367,6 +408,7 @@ public final class FileSurvey {
                 packages.add(owner.name());
             }
         }
+        var isCustom = Set.copyOf(custom);
         var withheld = new TreeSet<String>();
         custom.stream().filter(each -> !accepted.contains(each)).forEach(withheld::add);
         closedDirectories.stream()
@@ -375,6 +417,13 @@ public final class FileSurvey {
         return new Result(
                 Stream.concat(custom.stream(), packages.stream()).toList(),
                 custom,
+                files.stream()
+                        .filter(
+                                each ->
+                                        accepted.contains(each)
+                                                && (isCustom.contains(each)
+                                                        || declared.contains(each)))
+                        .toList(),
                 directoryOwners,
                 withheld);
     }

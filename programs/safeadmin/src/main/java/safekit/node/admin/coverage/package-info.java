@@ -6,6 +6,9 @@
  * Findings} keeps those.
  *
  * <p>{@link ComparisonMonitor} does the same for what it only reads: a {@code FileSurvey} finds
- * those files, and {@code StandbyFiles} compares and copies them.
+ * those files, and {@code StandbyFiles} compares them. {@code NodeFiles} has the rest of the node.
+ *
+ * <p>{@code init} and the health check use the same classes, with {@link Declarations} for what
+ * units declare and {@link Packages} for what packages supply.
  */
 package safekit.node.admin.coverage;

@@ -3,6 +3,7 @@ package safekit.node.admin.health;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,6 +14,7 @@ import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.config.module.application.ScriptReader;
 import safekit.core.config.module.application.User;
 import safekit.core.diagnostics.health.Fact;
+import safekit.node.admin.coverage.Packages;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.Systemctl;
 
@@ -23,22 +25,30 @@ import safekit.node.errd.Systemctl;
 public final class ApplicationPackages {
     private static final List<String> UNIT_VARIABLES = List.of("REPLACES", "REQUIRES");
 
-    private final Packages packages = new Packages();
-
     /** Whether a transaction affects the application. It also completes unfinished packages. */
     public boolean areAffectedBy(ModuleConfig config, Collection<String> transaction)
             throws IOException {
         Predicate<String> isOwn = matcher(config);
         return transaction.stream().anyMatch(isOwn)
-                || packages.unfinished().keySet().stream().anyMatch(isOwn);
+                || allUnfinished().keySet().stream().anyMatch(isOwn);
     }
 
     /** The application's packages that are not completely installed, with their states. */
     public Map<String, String> unfinished(ModuleConfig config) throws IOException {
-        var states = new TreeMap<>(packages.unfinished());
+        var states = allUnfinished();
         if (!states.isEmpty()) {
             states.keySet().removeIf(matcher(config).negate());
         }
+        return states;
+    }
+
+    /** rpm has no such states. */
+    private static Map<String, String> allUnfinished() throws IOException {
+        var states = new TreeMap<String, String>();
+        if (Packages.installer().equals("apt-get")) {
+            Packages.installed().forEach((name, each) -> states.put(name, each.state()));
+        }
+        states.values().retainAll(List.of("half-installed", "unpacked", "half-configured"));
         return states;
     }
 
@@ -67,26 +77,26 @@ public final class ApplicationPackages {
         var services = new ArrayList<>(services(config));
         services.removeAll(ModuleServices.managed(config.user()));
         var byName = new TreeMap<String, Fact>();
-        for (Fact each : new ServiceFacts(config, services, packages).packages()) {
+        for (Fact each : new ServiceFacts(config, services).packages()) {
             byName.putIfAbsent(((Fact.InstalledPackage) each).name(), each);
         }
         return List.copyOf(byName.values());
     }
 
-    private Predicate<String> matcher(ModuleConfig config) throws IOException {
+    private static Predicate<String> matcher(ModuleConfig config) throws IOException {
         List<String> services = services(config);
-        var installed = new ArrayList<>(new ServiceFacts(config, services, packages).packages());
+        var names = new HashSet<String>();
+        for (Fact each : new ServiceFacts(config, services).packages()) {
+            names.add(((Fact.InstalledPackage) each).name());
+        }
         // The programs of a self-contained application do not come from the node's packages.
         Errd errd = config.isSelfContained() ? null : config.errd();
         for (MonitoredProcess each : (errd == null ? Errd.NOTHING : errd).processes()) {
             if (!each.service() && each.atMost() != 0) {
-                installed.addAll(
-                        packages.of(each.name(), List.of(Packages.ANY_BIN + each.name()))
-                                .packages());
+                Packages.of(each.name(), List.of(Packages.ANY_BIN + each.name()))
+                        .forEach(found -> names.add(found.name()));
             }
         }
-        List<String> names =
-                installed.stream().map(fact -> ((Fact.InstalledPackage) fact).name()).toList();
         // A package that is not installed yet can be recognized only by its name.
         List<String> families =
                 config.isSelfContained()

@@ -17,6 +17,7 @@ import safekit.core.diagnostics.health.HealthWatch;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.ha.farm.MemberTable;
+import safekit.node.admin.coverage.Packages;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.cluster.Cluster;
 import safekit.node.problem.ProblemBoard;

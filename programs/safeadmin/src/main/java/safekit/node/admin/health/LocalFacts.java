@@ -47,7 +47,6 @@ public final class LocalFacts {
     private final ModuleProbe probe;
     private final List<HealthFeature.RiskSource> risks;
     private final TimedTasks tasks = new TimedTasks();
-    private final Packages packages = new Packages();
     private final ApplicationPackages application = new ApplicationPackages();
 
     public LocalFacts(
@@ -109,7 +108,7 @@ public final class LocalFacts {
             ModuleHome module, ModuleConfig config, Optional<Condition> state, boolean full)
             throws CommandFailed {
         Cluster applied = context.cluster().required();
-        var services = new ServiceFacts(config, ModuleServices.managed(config.user()), packages);
+        var services = new ServiceFacts(config, ModuleServices.managed(config.user()));
         var topics = new EnumMap<Topic, Callable<List<Fact>>>(Topic.class);
         // Status already explains a module that does not run.
         if (isReady(state) || (full && isIn(state, ModuleState.STOP))) {
@@ -141,7 +140,11 @@ public final class LocalFacts {
         facts.addAll(services.packages());
         Errd errd = Objects.requireNonNullElse(config.errd(), Errd.NOTHING);
         if (errd.processes().stream().anyMatch(each -> each.name().startsWith("postgres"))) {
-            facts.add(Packages.glibc());
+            // Without the distribution's revision, which does not change how text is sorted.
+            String version = SystemQuery.output(1, List.of("getconf"), List.of("GNU_LIBC_VERSION"));
+            facts.add(
+                    new Fact.InstalledPackage(
+                            Fact.GLIBC, Fact.GLIBC, version.strip().replace("glibc ", ""), ""));
         }
         if (full) {
             facts.addAll(application.ofUnmanagedServices(config));

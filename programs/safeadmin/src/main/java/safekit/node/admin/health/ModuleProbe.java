@@ -55,6 +55,7 @@ public record ModuleProbe(ModuleCalls calls, ModuleConditions conditions, Module
                         ProblemCode.IMAGE_EXCEEDS_VOLUME,
                         ProblemCode.DATA_NOT_REPLICATED,
                         ProblemCode.STANDBY_DIFFERS,
+                        ProblemCode.FILE_NOT_SYNCED,
                         ProblemCode.STANDBY_LACKS_PACKAGES);
         return conditions.problems(settings.publisher().conditions()).stream()
                 .filter(each -> each.module().equals(module) && codes.contains(each.code()))

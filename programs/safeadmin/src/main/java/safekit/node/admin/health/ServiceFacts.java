@@ -2,16 +2,22 @@ package safekit.node.admin.health;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
-import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.health.Fact;
+import safekit.core.replication.coverage.DataFiles;
+import safekit.node.admin.coverage.Declarations;
+import safekit.node.admin.coverage.Packages;
+import safekit.node.admin.coverage.StandbyFiles;
+import safekit.node.admin.platform.module.FreedDirectories;
+import safekit.node.admin.platform.module.OptionalFiles;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;
@@ -22,18 +28,13 @@ import safekit.node.errd.SystemdUnit;
  * during which systemd is asked only once. Thread-safe.
  */
 final class ServiceFacts {
-    private static final List<String> SHOW =
-            List.of(
-                    "systemctl",
-                    "show",
-                    "--property=User,DynamicUser,ExecStart,DropInPaths,EnvironmentFiles",
-                    "--");
+    private static final int MAX_FILES = 2000;
     private static final Pattern PROGRAM = Pattern.compile("\\{ path=(/\\S+) ;");
-    private static final Pattern FILE_IN_ETC = Pattern.compile("[ =](/etc/[\\w./@+-]+)(?= |$)");
+    private static final Pattern FILE_IN_ETC =
+            Pattern.compile("(?:^|[ =])(/etc/[\\w./@+-]+)(?= |$)");
 
     private final ModuleConfig config;
     private final List<String> names;
-    private final Packages packages;
     private @Nullable List<Service> resolved;
 
     /**
@@ -41,22 +42,18 @@ final class ServiceFacts {
      */
     private record Service(String name, List<Unit> units) {}
 
-    /**
-     * @param details the lines that {@link #SHOW} prints for the unit
-     */
-    private record Unit(SystemdUnit unit, boolean worker, List<String> details) {
-        /** What a pattern finds in the lines that begin with this prefix. */
-        List<String> find(String prefix, Pattern pattern) {
-            return details.stream()
-                    .filter(line -> line.startsWith(prefix))
+    private record Unit(SystemdUnit unit, boolean worker, Declarations declared) {
+        List<String> find(String properties, Pattern pattern) {
+            return declared.values(properties)
                     .flatMap(line -> pattern.matcher(line).results())
                     .map(match -> match.group(1))
                     .toList();
         }
 
         String user() {
-            List<String> users = find("User=", Pattern.compile("=(.+)"));
-            return users.isEmpty() || details.contains("DynamicUser=yes") ? "" : users.getFirst();
+            return declared.words("DynamicUser").anyMatch("yes"::equals)
+                    ? ""
+                    : declared.values("User").findFirst().orElse("");
         }
 
         Fact toFact(String service, boolean mayBeEnabled) {
@@ -71,10 +68,9 @@ final class ServiceFacts {
         }
     }
 
-    ServiceFacts(ModuleConfig config, List<String> names, Packages packages) {
+    ServiceFacts(ModuleConfig config, List<String> names) {
         this.config = config;
         this.names = names;
-        this.packages = packages;
     }
 
     /**
@@ -90,7 +86,7 @@ final class ServiceFacts {
                 facts.add(unit.toFact(service.name(), mayBeEnabled));
                 users.add(unit.user());
                 for (Pattern kind : List.of(PROGRAM, FILE_IN_ETC)) {
-                    for (String file : unit.find("ExecStart=", kind)) {
+                    for (String file : unit.find("ExecStart", kind)) {
                         // The first resync brings a replicated file.
                         if (config.directories().stream()
                                 .noneMatch(each -> Path.of(file).startsWith(each.directory()))) {
@@ -110,47 +106,78 @@ final class ServiceFacts {
     List<Fact> packages() throws IOException {
         var facts = new ArrayList<Fact>();
         for (Service service : services()) {
-            facts.addAll(installed(service).packages());
+            for (Packages.Installed each : installed(service)) {
+                facts.add(
+                        new Fact.InstalledPackage(
+                                service.name(), each.name(), each.version(), Packages.installer()));
+            }
         }
         return facts;
     }
 
+    /** The digests of the services' files in /etc. Earlier releases compare the same files. */
     List<Fact> configuration() throws IOException {
-        List<Path> excluded =
-                Stream.concat(
-                                config.directories().stream().map(ReplicatedDirectory::directory),
-                                config.replication().localPaths().stream())
-                        .map(Path::of)
-                        .toList();
         var facts = new ArrayList<Fact>();
         for (Service service : services()) {
-            var files = new ArrayList<>(installed(service).configFiles());
+            var named = new TreeSet<String>();
+            installed(service).forEach(each -> named.addAll(each.settings().keySet()));
             String family = Packages.family(service.name());
             if (!family.isEmpty()) {
-                files.add("/etc/" + family + "/" + family + ".conf");
-                files.add("/etc/" + family + ".conf");
+                named.addAll(
+                        List.of(
+                                "/etc/" + family + "/" + family + ".conf",
+                                "/etc/" + family + ".conf"));
             }
             for (Unit unit : service.units()) {
-                files.addAll(unit.find("", FILE_IN_ETC));
-                if (unit.unit().fragmentPath().startsWith("/etc/")) {
-                    files.add(unit.unit().fragmentPath());
-                }
+                named.addAll(
+                        unit.find(
+                                "FragmentPath,ExecStart,DropInPaths,EnvironmentFiles",
+                                FILE_IN_ETC));
             }
-            List<Path> roots = files.stream().map(Path::of).map(ConfigFiles::ownDirectory).toList();
-            facts.addAll(ConfigFiles.of(service.name(), roots, excluded));
+            var files = new TreeSet<Path>();
+            for (Path root :
+                    named.stream()
+                            .map(DataFiles::settingsRoot)
+                            .map(Path::of)
+                            .sorted()
+                            .distinct()
+                            .toList()) {
+                collect(root, files);
+            }
+            for (Path file : files) {
+                facts.add(
+                        new Fact.ConfigFile(
+                                service.name(), file.toString(), StandbyFiles.checksum(file)));
+            }
         }
         return facts;
     }
 
-    private Packages.Installed installed(Service service) throws IOException {
+    /** Walks in sorted order, so that all nodes stop at the same file if there are too many. */
+    private void collect(Path path, Set<Path> files) throws IOException {
+        if (files.size() >= MAX_FILES
+                || FreedDirectories.of(config).stream().anyMatch(path::startsWith)
+                || config.replication().localPaths().stream().anyMatch(path::startsWith)) {
+            return;
+        }
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            for (Path entry : OptionalFiles.list(path, "*")) {
+                collect(entry, files);
+            }
+        } else if (Files.isSymbolicLink(path) || Files.isRegularFile(path)) {
+            files.add(path);
+        }
+    }
+
+    private static List<Packages.Installed> installed(Service service) throws IOException {
         var files = new TreeSet<String>();
         for (Unit unit : service.units()) {
             files.add(unit.unit().fragmentPath());
-            files.addAll(unit.find("ExecStart=", PROGRAM));
+            files.addAll(unit.find("ExecStart", PROGRAM));
         }
         // Wrappers such as postgresql.service run /bin/true, which says nothing about the service.
         files.removeIf(file -> file.isEmpty() || file.endsWith("/bin/true"));
-        return packages.of(service.name(), List.copyOf(files));
+        return Packages.of(service.name(), List.copyOf(files));
     }
 
     private synchronized List<Service> services() throws IOException {
@@ -170,8 +197,11 @@ final class ServiceFacts {
     private static Service describe(ResolvedService service) throws IOException {
         var units = new ArrayList<Unit>();
         for (SystemdUnit unit : service.allUnits()) {
-            List<String> details = SystemQuery.output(0, SHOW, List.of(unit.id())).lines().toList();
-            units.add(new Unit(unit, !service.units().contains(unit), details));
+            units.add(
+                    new Unit(
+                            unit,
+                            !service.units().contains(unit),
+                            Declarations.of(List.of(unit.id()))));
         }
         return new Service(service.name(), units);
     }

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import safekit.api.CommandFailed;
 import safekit.core.config.init.DirectoryProposal;
 import safekit.core.config.init.ObservedService;
 import safekit.core.config.init.Proposal;
@@ -24,7 +23,6 @@ import safekit.core.config.init.ServiceAdvice;
 import safekit.core.config.init.ServiceDescription;
 import safekit.core.config.module.replication.Paths;
 import safekit.core.diagnostics.problem.Text;
-import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.coverage.DataFiles;
 import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.core.replication.coverage.StandbyDifferences;
@@ -57,6 +55,7 @@ final class ApplicationSurvey {
     private final List<String> timers = new ArrayList<>();
     private final List<String> jobTexts = new ArrayList<>();
     private StandbyDifferences differences = StandbyDifferences.NONE;
+    private List<String> synced = List.of();
     private final List<Text> warnings = new ArrayList<>();
 
     /**
@@ -130,6 +129,13 @@ final class ApplicationSurvey {
                                                 ? phrase("init.data.custom", path, file)
                                                 : phrase("init.data.differs", path, file)));
         addWritable(used.directoryOwners(), proposed, others);
+        synced =
+                StandbyDifferences.of(used.own(), others).files().stream()
+                        .filter(
+                                file ->
+                                        known.keySet().stream()
+                                                .noneMatch(tree -> Paths.contains(tree, file)))
+                        .toList();
         used.withheld().stream()
                 .filter(each -> needed.contains(each) || !used.custom().contains(each))
                 .filter(
@@ -232,16 +238,8 @@ final class ApplicationSurvey {
         }
     }
 
-    /** Null if the peer's version cannot compare files. */
     private @Nullable List<String> differing(String peer, List<String> items) throws IOException {
-        try {
-            return new StandbyFiles(context).differing(peer, items);
-        } catch (CommandFailed failed) {
-            if (Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
-                return null;
-            }
-            throw new IOException(failed.sentence(), failed);
-        }
+        return new StandbyFiles(context).differingIfKnown(peer, items).orElse(null);
     }
 
     /** Adds the files that the jobs name to the survey, but not those to which they write. */
@@ -311,6 +309,6 @@ final class ApplicationSurvey {
     }
 
     Preparation preparation() {
-        return new Preparation(services, templates, differences, crontabs, timers);
+        return new Preparation(services, templates, differences, synced, crontabs, timers);
     }
 }

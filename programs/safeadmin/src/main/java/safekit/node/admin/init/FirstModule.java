@@ -23,6 +23,7 @@ import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TemplateValues;
 import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.init.TypedAnswers.VirtualIp;
+import safekit.core.config.module.ConfigEdits;
 import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
@@ -214,13 +215,23 @@ public record FirstModule(
         }
     }
 
-    private static void requireComplete(InitAnswers answers, Call call) throws CommandFailed {
+    private void requireComplete(InitAnswers answers, Call call) throws IOException, CommandFailed {
         List<Question> unanswered = answers.unanswered();
         if (!unanswered.isEmpty()) {
             Question missing = unanswered.getFirst();
             String option = Question.option(missing.key());
             if (missing.key().equals("directory") && !answers.preparation().templates().isEmpty()) {
                 option += ", and with it --prepare yes";
+            }
+            Cluster cluster = context.cluster().current();
+            if (missing.key().equals("directory")
+                    && cluster != null
+                    && !answers.preparation().services().isEmpty()) {
+                for (String node : answers.nodes(cluster)) {
+                    if (!node.equals(cluster.ownNode())) {
+                        InitPlan.leftBehind(context, answers, node, List.of()).forEach(call::step);
+                    }
+                }
             }
             CommandFailed failed =
                     CommandFailed.invalid("init needs " + option).because(missing.text());
@@ -258,10 +269,15 @@ public record FirstModule(
                 xml = ArbiterText.with(xml, arbiter, Arbiter.DEFAULT_TIMEOUT);
                 arbiters.prepare(arbiter, module, nodes, call);
             }
-            DurableFile.write(context.home().module(module).userconfig(), xml);
             Preparation preparation = answers.preparation();
             supply(answers, nodes, call);
             createDirectories(nodes, cluster, directories(answers, xml), call);
+            if (!preparation.services().isEmpty()
+                    && answers.replicates()
+                    && preparation.offerFiles(context, nodes, module, call)) {
+                xml = ConfigEdits.withReplicated(xml, ReplicatedDirectory.fileStoreOf(module));
+            }
+            DurableFile.write(context.home().module(module).userconfig(), xml);
             reversible = defers && deferHandover(nodes, module, false, call);
             new ModuleDelivery(context)
                     .deliverToAll(
@@ -519,7 +535,8 @@ public record FirstModule(
 
     private void advise(String module, boolean imported, Call call) throws IOException {
         call.step("Before production use, follow the advice of: safekit healthcheck -m " + module);
-        List<Path> directories = FreedDirectories.of(context.modules().active(module));
+        var directories = new ArrayList<>(FreedDirectories.of(context.modules().active(module)));
+        directories.remove(Path.of(ReplicatedDirectory.fileStoreOf(module)));
         if (!directories.isEmpty() && !imported) {
             call.step(
                     "Check your backup jobs: tar --one-file-system and rsync -x will skip these new mount points: "

@@ -1,5 +1,7 @@
 package safekit.node.admin.init;
 
+import static safekit.core.diagnostics.problem.Text.phrase;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,6 +21,9 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.health.IdCorrections;
+import safekit.core.diagnostics.problem.Text;
+import safekit.node.admin.coverage.NodeFiles;
+import safekit.node.admin.coverage.StandbyFiles;
 import safekit.node.admin.health.IdComparison;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
@@ -32,6 +37,7 @@ import safekit.node.local.CollectedReports;
  */
 final class InitPlan {
     private static final String IDS = "ids";
+    private static final int MAX_LEFT_BEHIND = 15;
 
     private final DaemonContext context;
     private final InitAnswers answers;
@@ -153,9 +159,32 @@ final class InitPlan {
                     answers.prepares() && source.hasAllAnswers() && !source.isDoubtful());
         }
         if (!answers.preparation().services().isEmpty()) {
-            var behind = LeftBehind.describe(context, peer, directories, answers.preparation());
-            lines.addAll(answers.template().render(behind));
+            lines.addAll(leftBehind(context, answers, peer, directories));
         }
+    }
+
+    /** The lines about what differs on the peer, apart from these directories. */
+    static List<String> leftBehind(
+            DaemonContext context, InitAnswers answers, String peer, List<String> directories)
+            throws IOException {
+        var excluded = new ArrayList<>(StandbyFiles.covered(context));
+        excluded.addAll(directories);
+        excluded.addAll(answers.preparation().files());
+        var behind = NodeFiles.leftBehind(new StandbyFiles(context), peer, excluded);
+        var texts = new ArrayList<Text>();
+        if (!behind.places().isEmpty()) {
+            texts.add(phrase("init.behind", peer));
+        }
+        behind.places().stream()
+                .limit(MAX_LEFT_BEHIND)
+                .forEach(each -> texts.add(phrase("init.behind.place", each.describe())));
+        if (behind.places().size() > MAX_LEFT_BEHIND) {
+            texts.add(phrase("init.behind.more", behind.places().size() - MAX_LEFT_BEHIND));
+        }
+        if (behind.unexamined() > 0) {
+            texts.add(phrase("init.behind.unexamined", behind.unexamined()));
+        }
+        return answers.template().render(texts);
     }
 
     /** {@code init verify} has no such option. */

@@ -126,7 +126,7 @@ public record LearnedServices(
         Proposal directories = application.directories();
         // The preparation says that these are copied.
         List<Text> copied =
-                application.preparation().differences().files().stream()
+                application.preparation().files().stream()
                         .map(each -> phrase("init.configuration.local", each))
                         .toList();
         directories.reasons().stream().filter(each -> !copied.contains(each)).forEach(reasons::add);

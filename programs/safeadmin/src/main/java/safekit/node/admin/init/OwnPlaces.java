@@ -19,7 +19,7 @@ import safekit.core.config.init.ObservedService;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.replication.coverage.StandbyDifferences;
 import safekit.node.admin.coverage.NodeFiles;
-import safekit.node.admin.coverage.PackagedFiles;
+import safekit.node.admin.coverage.Packages;
 
 /**
  * Finds the directories that belong to services by their package or account, even if no file in
@@ -41,11 +41,7 @@ final class OwnPlaces {
                                         StandbyDifferences.directoryFor(each + "/file", others)
                                                 .isPresent())
                         .toList();
-        shippers =
-                PackagedFiles.shippers(
-                        path ->
-                                path.endsWith(".service")
-                                        || path.matches("/(etc|var)(/[^/]+){1,2}"));
+        shippers = Packages.layout();
     }
 
     /**

@@ -20,7 +20,7 @@ import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.core.replication.coverage.StandbyDifferences;
 import safekit.linux.file.DurableFile;
-import safekit.node.admin.coverage.StandbyFiles;
+import safekit.node.admin.files.FileTransfer;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.ChangeRecord;
 import safekit.node.admin.platform.module.ServiceTemplate;
@@ -31,16 +31,19 @@ import safekit.node.local.Reporter;
  * What the services of a mirror need besides replicated directories: the settings of their
  * templates, files and accounts on the other node, and jobs that follow the primary.
  *
+ * @param synced the application's own files in shared directories, whether they differ or not
  * @param crontabs the new texts, by their paths
  */
 public record Preparation(
         List<ObservedService> services,
         List<ServiceDescription> templates,
         StandbyDifferences differences,
+        List<String> synced,
         Map<String, String> crontabs,
         List<String> timers) {
     static final Preparation NONE =
-            new Preparation(List.of(), List.of(), StandbyDifferences.NONE, Map.of(), List.of());
+            new Preparation(
+                    List.of(), List.of(), StandbyDifferences.NONE, List.of(), Map.of(), List.of());
 
     /** For the administrator, before anything is changed. */
     public List<Text> plan() {
@@ -84,10 +87,9 @@ public record Preparation(
         return templates.stream().flatMap(each -> each.values(key).stream()).distinct().toList();
     }
 
-    private List<String> files() {
-        return Stream.concat(
-                        differences.files().stream(),
-                        crontabs.keySet().stream().filter(this::isCopied))
+    List<String> files() {
+        return Stream.concat(synced.stream(), crontabs.keySet().stream().filter(this::isCopied))
+                .distinct()
                 .toList();
     }
 
@@ -150,9 +152,9 @@ public record Preparation(
         Stream.concat(values("USER").stream(), services.stream().map(ObservedService::user))
                 .forEach(each -> entries.add("user " + each));
         directories.forEach(each -> entries.add("owner " + each));
-        entries.addAll(StandbyFiles.asEntries(differences.files()));
+        entries.addAll(FileTransfer.asEntries(differences.files()));
         try {
-            new StandbyFiles(context).send(peer, entries, false).forEach(reporter::step);
+            new FileTransfer(context).send(peer, entries, false).forEach(reporter::step);
         } catch (CommandFailed failed) {
             if (!Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
                 throw failed;
@@ -183,6 +185,23 @@ public record Preparation(
                     .addLasting(file, "cron jobs run only where the application does");
             DurableFile.rewrite(file, each.getValue().getBytes(StandardCharsets.ISO_8859_1));
         }
-        StandbyFiles.copyOncePrimary(module, files());
+    }
+
+    /**
+     * Creates the store of the synced files on the module's nodes. They get this node's versions
+     * once it is primary. Returns false if a node's release has no synced files.
+     */
+    boolean offerFiles(DaemonContext context, List<String> nodes, String module, Reporter reporter)
+            throws IOException, CommandFailed {
+        String own = context.cluster().required().ownNode();
+        for (String node : nodes) {
+            if (!new FileTransfer(context).choose(node, module, files(), node.equals(own))) {
+                reporter.warn(
+                        "Warning: %s has an older version of SafeKit, so it gets only the files that it lacks, and no later changes."
+                                .formatted(node));
+                return false;
+            }
+        }
+        return true;
     }
 }

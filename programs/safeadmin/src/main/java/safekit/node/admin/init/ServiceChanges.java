@@ -22,6 +22,7 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.replication.Paths;
+import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.diagnostics.problem.Text;
 import safekit.node.admin.config.archive.Template;
@@ -85,6 +86,11 @@ public record ServiceChanges(DaemonContext context, Call call) {
                                                                         each.directory(), path)))
                         .toList();
 
+        String own = context.cluster().required().ownNode();
+        List<String> replicated = new ArrayList<>(directories);
+        if (!preparation.files().isEmpty() && config.replication().fileStore().isEmpty()) {
+            replicated.add(ReplicatedDirectory.fileStoreOf(module.name()));
+        }
         return Optional.of(
                 new Change(
                         summary(learned, added, config),
@@ -96,15 +102,20 @@ public record ServiceChanges(DaemonContext context, Call call) {
                                                         : ConfigEdits.withServiceLists(xml),
                                                 services,
                                                 helpers),
-                                        directories,
+                                        replicated,
                                         learned),
                         next -> ModuleServices.managed(next.user()).equals(services),
                         true,
                         preparation.scripts(),
-                        context.cluster().required().ownNode(),
+                        own,
                         _ -> {
                             preparation.supply(context, peer, directories, call);
                             preparation.apply(module, call);
+                            if (!preparation.files().isEmpty()) {
+                                boolean _ =
+                                        preparation.offerFiles(
+                                                context, List.of(own, peer), module.name(), call);
+                            }
                         }));
     }
 

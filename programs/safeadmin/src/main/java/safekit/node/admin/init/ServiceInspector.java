@@ -1,7 +1,6 @@
 package safekit.node.admin.init;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -16,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.core.config.init.ObservedService;
@@ -28,11 +26,12 @@ import safekit.core.replication.coverage.DataFiles;
 import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.file.BinaryFiles;
-import safekit.linux.file.PinnedPath;
 import safekit.linux.mount.MountTable;
 import safekit.linux.process.ControlGroup;
 import safekit.linux.process.Program;
 import safekit.linux.watch.ProcessFiles;
+import safekit.node.admin.coverage.Declarations;
+import safekit.node.admin.coverage.FileSurvey;
 import safekit.node.admin.coverage.NodeFiles;
 import safekit.node.admin.platform.module.PathAccount;
 import safekit.node.errd.ResolvedService;
@@ -41,23 +40,6 @@ import safekit.node.errd.SystemdUnit;
 
 /** Reads what systemd declares about services, and what their processes use at this moment. */
 final class ServiceInspector {
-    private static final String PROPERTIES =
-            "User,DynamicUser,StateDirectory,ConfigurationDirectory,ReadWritePaths,"
-                    + "WorkingDirectory,EnvironmentFiles,ExecStart,Listen,Triggers";
-    private static final List<String> USUAL_PATHS =
-            List.of(
-                    "/var/lib/NAME",
-                    "/var/spool/NAME",
-                    "/srv/NAME",
-                    "/etc/NAME",
-                    "/etc/NAME.conf",
-                    "/etc/default/NAME",
-                    "/etc/sysconfig/NAME");
-
-    /** systemctl quotes the members of a list that contain spaces. */
-    private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|\\S+");
-
-    private static final int MAX_SCRIPT_BYTES = 256 << 10;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** The many workers of a service use the same directories, so a few of them are enough. */
@@ -75,27 +57,6 @@ final class ServiceInspector {
                                 processes
                                         .computeIfAbsent(group.unit(), _ -> new ArrayList<>())
                                         .addAll(pids));
-    }
-
-    /** The output of {@code systemctl show} for some units. A property can occur several times. */
-    private record Properties(List<String> lines) {
-        static Properties of(List<String> units) throws IOException {
-            var arguments = new ArrayList<>(List.of("show", "--property=" + PROPERTIES, "--"));
-            arguments.addAll(units);
-            return new Properties(Systemctl.SYSTEM.run(arguments).lines().toList());
-        }
-
-        Stream<String> values(String name) {
-            return lines.stream()
-                    .filter(line -> line.startsWith(name + "="))
-                    .map(line -> line.substring(name.length() + 1));
-        }
-
-        Stream<String> words(String name) {
-            return values(name)
-                    .flatMap(value -> WORD.matcher(value).results())
-                    .map(word -> word.group().replace("\"", ""));
-        }
     }
 
     /** The running services that could belong to an application, each with its description. */
@@ -116,7 +77,7 @@ final class ServiceInspector {
         var timers = new ArrayList<String>();
         for (String line : listUnits("timer", "active")) {
             String timer = line.split(" ", 2)[0];
-            var job = Properties.of(activatedBy(timer));
+            var job = Declarations.of(activatedBy(timer));
             if (job.values("ExecStart")
                     .anyMatch(
                             each ->
@@ -145,7 +106,7 @@ final class ServiceInspector {
 
     /** The services that a socket or a timer starts. */
     static List<String> activatedBy(String socket) throws IOException {
-        return Properties.of(List.of(socket)).words("Triggers").toList();
+        return Declarations.of(List.of(socket)).words("Triggers").toList();
     }
 
     /**
@@ -174,7 +135,7 @@ final class ServiceInspector {
                         .flatMap(pid -> ProcessHandle.of(pid).stream())
                         .map(ProcessHandle::info)
                         .toList();
-        var unit = Properties.of(Stream.concat(units.stream(), sockets.stream()).toList());
+        var unit = Declarations.of(Stream.concat(units.stream(), sockets.stream()).toList());
         // Many daemons start as root and change their user themselves.
         String user =
                 Stream.concat(
@@ -184,22 +145,20 @@ final class ServiceInspector {
                         .findFirst()
                         .orElse("root");
         List<String> written = pids.stream().flatMap(this::writtenFiles).toList();
+        Stream<String> arguments =
+                running.stream().flatMap(each -> each.arguments().stream()).flatMap(Stream::of);
         var paths = new ArrayList<UsedPath>();
         for (Evidence evidence : Evidence.values()) {
             Stream<String> candidates =
                     switch (evidence) {
-                        case STATE_DIRECTORY ->
-                                unit.words("StateDirectory").map("/var/lib/"::concat);
                         case OPEN_FOR_WRITING -> written.stream();
                         case ABOVE_OPEN_FILE ->
                                 written.stream().flatMap(ServiceInspector::ancestors);
-                        case READ_WRITE_PATH -> pathsIn(unit.words("ReadWritePaths"));
-                        case CONFIGURATION_DIRECTORY ->
-                                unit.words("ConfigurationDirectory").map("/etc/"::concat);
-                        case MENTIONED -> mentionedPaths(unit, running);
-                        case SAME_NAME ->
-                                ObservedService.fileNames(name).stream()
-                                        .flatMap(ServiceInspector::usualPaths);
+                        case MENTIONED ->
+                                Stream.concat(
+                                        unit.paths(evidence, name),
+                                        Declarations.pathsIn(arguments));
+                        default -> unit.paths(evidence, name);
                     };
             for (String candidate : candidates.distinct().toList()) {
                 paths.addAll(resolve(Path.of(candidate), evidence));
@@ -293,23 +252,11 @@ final class ServiceInspector {
         if (service.units().getFirst().isQuadlet()) {
             return Optional.empty();
         }
-        var unit = Properties.of(service.allUnits().stream().map(SystemdUnit::id).toList());
+        var unit = Declarations.of(service.allUnits().stream().map(SystemdUnit::id).toList());
         var commands = new ArrayList<>(unit.values("ExecStart").toList());
         for (String named : NodeFiles.onDisks(UsedFiles.pathsIn(String.join("\n", commands)))) {
-            Path file = Path.of(named);
-            if (Files.isRegularFile(file) && Files.size(file) < MAX_SCRIPT_BYTES) {
-                try {
-                    String text =
-                            new String(
-                                    PinnedPath.read(file, MAX_SCRIPT_BYTES),
-                                    StandardCharsets.UTF_8);
-                    if (text.startsWith("#!")) {
-                        commands.addAll(text.lines().toList());
-                    }
-                } catch (PinnedPath.UntrustedLink foreign) {
-                    // It is not a part of the service either.
-                }
-            }
+            FileSurvey.scriptText(Path.of(named))
+                    .ifPresent(text -> commands.addAll(text.lines().toList()));
         }
         return ServiceAdvice.containerTemplate(commands);
     }
@@ -335,30 +282,6 @@ final class ServiceInspector {
                 .skip(1);
     }
 
-    private static Stream<String> usualPaths(String name) {
-        return USUAL_PATHS.stream().map(each -> each.replace("NAME", name));
-    }
-
-    private static Stream<String> mentionedPaths(
-            Properties unit, List<ProcessHandle.Info> running) {
-        return pathsIn(
-                        Stream.of(
-                                        unit.values("WorkingDirectory"),
-                                        unit.words("EnvironmentFiles"),
-                                        unit.words("ExecStart"),
-                                        running.stream()
-                                                .flatMap(each -> each.arguments().stream())
-                                                .flatMap(Stream::of))
-                                .flatMap(words -> words))
-                .filter(path -> !path.startsWith("/etc/init.d/"));
-    }
-
-    /** Removes what precedes a path: an option such as --data=, or one of systemd's prefixes. */
-    private static Stream<String> pathsIn(Stream<String> words) {
-        return words.map(word -> word.replaceFirst("^([^/]*=|[-+!]+)", ""))
-                .filter(word -> word.startsWith("/"));
-    }
-
     /** Empty unless it is a file or directory, and each account's link leads to its own files. */
     private static List<UsedPath> resolve(Path path, Evidence evidence) throws IOException {
         boolean isDirectory = Files.isDirectory(path);
@@ -377,7 +300,7 @@ final class ServiceInspector {
     }
 
     /** ss, unlike /proc/net/tcp6, shows whether an IPv6 socket also accepts IPv4. */
-    private static List<TcpPort> listeners(Properties unit, List<Long> pids) throws IOException {
+    private static List<TcpPort> listeners(Declarations unit, List<Long> pids) throws IOException {
         Stream<String> open =
                 listening("-Hltnp")
                         .lines()

@@ -8,11 +8,11 @@ import safekit.api.CommandFailed;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.DrillOperations;
 import safekit.api.catalog.InitOperations;
+import safekit.api.catalog.ServiceOperations;
 import safekit.api.drill.DrillReport;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.Question;
 import safekit.core.config.init.TypedAnswers;
-import safekit.node.admin.coverage.StandbyFiles;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
@@ -95,9 +95,13 @@ public final class StartOffer {
     /** The module is running by now, so the outcome does not change the exit code. */
     private void drill(DaemonContext context) {
         try {
-            new StandbyFiles(context)
-                    .copyPending(context.home().module(module), _ -> {})
-                    .forEach(call::step);
+            var sync = ServiceOperations.SYNC_FILES.forModule(module);
+            for (String node : answers.nodes(context.cluster().required())) {
+                // The drill must find the synced files. Status reports those that do not arrive.
+                if (!answers.preparation().files().isEmpty()) {
+                    String _ = context.client().sessions(call).call(node, call.request(sync));
+                }
+            }
             DrillReport report =
                     context.handlers()
                             .invoke(

@@ -26,10 +26,10 @@ class HugeFilesTest {
 
     @Test
     void a_huge_conffile_differs_from_the_packaged_one() throws IOException {
-        String packaged = PackagedFiles.md5(Files.writeString(directory.resolve("small"), "abc"));
+        String packaged = Packages.md5(Files.writeString(directory.resolve("small"), "abc"));
 
         assertThat(packaged).isEqualTo("900150983cd24fb0d6963f7d28e17f72");
-        assertThat(PackagedFiles.md5(huge("conffile"))).isNotEqualTo(packaged);
+        assertThat(Packages.md5(huge("conffile"))).isNotEqualTo(packaged);
     }
 
     @Test

@@ -16,6 +16,7 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.config.xml.Source;
 import safekit.core.diagnostics.health.Fact;
+import safekit.core.replication.coverage.DataFiles;
 import safekit.node.admin.platform.operation.TimedTasks;
 
 class CollectorsTest {
@@ -90,10 +91,9 @@ class CollectorsTest {
 
     @Test
     void a_directory_of_etc_is_compared_as_a_whole_unless_packages_share_it() {
-        assertThat(ConfigFiles.ownDirectory(Path.of("/etc/mysql/conf.d/a.cnf")))
-                .hasToString("/etc/mysql");
+        assertThat(DataFiles.settingsRoot("/etc/mysql/conf.d/a.cnf")).isEqualTo("/etc/mysql");
         for (String shared : List.of("/etc/init.d/redis", "/etc/cron.daily/a", "/etc/a.conf")) {
-            assertThat(ConfigFiles.ownDirectory(Path.of(shared))).hasToString(shared);
+            assertThat(DataFiles.settingsRoot(shared)).isEqualTo(shared);
         }
     }
 }

@@ -28,9 +28,22 @@ public record ReplicatedDirectory(
         @Child(name = "notreplicated") List<Exclusion> exclusions,
         Source source)
         implements CustomXml {
+    private static final String FILE_STORES = "/var/lib/safekit-files/";
+
     public ReplicatedDirectory {
         mustExist = List.copyOf(mustExist);
         exclusions = List.copyOf(exclusions);
+    }
+
+    /** The directory that stores the synced files of a new module. */
+    public static String fileStoreOf(String module) {
+        return FILE_STORES + module;
+    }
+
+    /** Whether it stores the module's synced files, and not data of the application. */
+    public boolean isFileStore() {
+        return directory.startsWith(FILE_STORES)
+                && directory.indexOf('/', FILE_STORES.length()) < 0;
     }
 
     public boolean hasImage() {

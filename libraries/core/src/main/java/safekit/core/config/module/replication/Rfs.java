@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Word;
 import safekit.core.config.module.network.LanReference;
@@ -49,6 +50,14 @@ public record Rfs(
         Timeouts timeouts,
         Resync resync,
         Source source) {
+
+    /** The directory that stores the module's synced files, if it has any. */
+    public Optional<String> fileStore() {
+        return directories.stream()
+                .filter(ReplicatedDirectory::isFileStore)
+                .map(ReplicatedDirectory::directory)
+                .findFirst();
+    }
 
     /** {@link Commit#SYNC} if any directory has that mode. */
     public Commit weakestCommit() {

@@ -37,7 +37,8 @@ public final class RfsReader {
                     "<rfs> has no <replicated>",
                     "there is nothing to replicate",
                     "add <replicated dir=\"/...\"/>");
-        } else if (rfs.directories().stream().allMatch(ReplicatedDirectory::hasImage)) {
+        } else if (rfs.directories().stream()
+                .allMatch(each -> each.hasImage() || each.isFileStore())) {
             // The kernel caches writes to an image anyway, so waiting for each would gain nothing.
             return settings.set("commit", Rfs.Commit.SYNC).read();
         }

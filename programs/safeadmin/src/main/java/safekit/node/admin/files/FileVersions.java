@@ -1,0 +1,72 @@
+package safekit.node.admin.files;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.commons.codec.digest.DigestUtils;
+import safekit.core.replication.coverage.SyncedFile;
+import safekit.linux.file.PinnedPath;
+
+/** Computes the versions of files, and reads only those that have changed. Thread-safe. */
+final class FileVersions {
+    private static final long MAX_BYTES = 256 << 20;
+
+    /** A change within the same tick of the file system's clock would go unnoticed. */
+    private static final Duration SETTLED = Duration.ofSeconds(2);
+
+    private final Map<String, Known> known = new ConcurrentHashMap<>();
+
+    private record Known(Map<String, Object> status, String version) {}
+
+    String of(String path) throws IOException {
+        Path file = Path.of(path);
+        Map<String, Object> status;
+        try {
+            status = Files.readAttributes(file, "unix:ino,ctime,size", LinkOption.NOFOLLOW_LINKS);
+        } catch (NoSuchFileException absent) {
+            return SyncedFile.ABSENT;
+        }
+        Known last = known.get(path);
+        if (last != null && last.status().equals(status)) {
+            return last.version();
+        }
+        var changed = (FileTime) Objects.requireNonNull(status.get("ctime"));
+        boolean isSettled = changed.toInstant().plus(SETTLED).isBefore(Instant.now());
+        String version = read(file);
+        if (isSettled) {
+            known.put(path, new Known(status, version));
+        }
+        return version;
+    }
+
+    private static String read(Path file) throws IOException {
+        if (Files.isSymbolicLink(file)) {
+            return DigestUtils.sha256Hex("link to " + Files.readSymbolicLink(file));
+        }
+        try (PinnedPath pinned = PinnedPath.open(file)) {
+            var status = Files.readAttributes(pinned.path(), PosixFileAttributes.class);
+            if (!status.isRegularFile() || status.size() > MAX_BYTES) {
+                throw new IOException("it is no regular file of at most 256 MiB");
+            }
+            try (InputStream in = Files.newInputStream(pinned.path())) {
+                return "%s %s %s:%s"
+                        .formatted(
+                                DigestUtils.sha256Hex(in),
+                                PosixFilePermissions.toString(status.permissions()),
+                                status.owner().getName(),
+                                status.group().getName());
+            }
+        }
+    }
+}

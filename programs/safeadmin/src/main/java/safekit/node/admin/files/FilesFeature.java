@@ -1,0 +1,185 @@
+package safekit.node.admin.files;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.ServiceOperations;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.config.module.replication.Rfs;
+import safekit.core.diagnostics.problem.Problem;
+import safekit.core.replication.coverage.SyncedFile.Standing;
+import safekit.linux.mount.Mount;
+import safekit.linux.mount.MountTable;
+import safekit.node.admin.coverage.StandbyFiles;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.Feature;
+import safekit.node.admin.platform.module.FreedDirectories;
+import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemBoard;
+
+/** {@code module copy-files}, and the synced files of this node's modules. */
+public final class FilesFeature implements Feature {
+    private final DaemonContext context;
+    private final ProblemBoard board;
+    private final FileTransfer transfer;
+    private final Map<String, SyncedFiles> stores = new ConcurrentHashMap<>();
+
+    public FilesFeature(DaemonContext context, ProblemBoard board) {
+        this.context = context;
+        this.board = board;
+        transfer = new FileTransfer(context);
+    }
+
+    @Override
+    public void register(Handlers handlers) {
+        handlers.addAction(ServiceOperations.COPY_FILES, this::copy);
+        handlers.addAction(ServiceOperations.RECEIVE_FILES, transfer::receive);
+        handlers.addAction(ServiceOperations.CHOOSE_FILES, this::choose);
+        handlers.addAction(ServiceOperations.SYNC_FILES, call -> sync(call.module()));
+    }
+
+    @Override
+    public void start() {
+        board.addSource("the synced files", this::syncAll);
+    }
+
+    public SyncedFiles of(Path store) {
+        return stores.computeIfAbsent(
+                String.valueOf(store.getFileName()), name -> new SyncedFiles(context.home(), name));
+    }
+
+    private Optional<Path> storeOf(String module) {
+        return Optional.ofNullable(context.modules().readable(module))
+                .map(ModuleConfig::rfs)
+                .flatMap(Rfs::fileStore)
+                .map(Path::of);
+    }
+
+    /** The paths of a module's synced files. */
+    public Set<String> pathsOf(String module) throws IOException {
+        Path store = storeOf(module).orElse(null);
+        return store == null
+                ? Set.of()
+                : new FileStore(store, new CopyScript(context.home())).versions().keySet();
+    }
+
+    private List<Problem> syncAll() throws IOException {
+        var problems = new ArrayList<Problem>();
+        for (String module : context.modules().configured()) {
+            problems.addAll(sync(module));
+        }
+        return problems;
+    }
+
+    private List<Problem> sync(String module) throws IOException {
+        ModuleConfig config = context.runs(module) ? context.modules().readable(module) : null;
+        Rfs rfs = config == null ? null : config.rfs();
+        Path store = rfs == null ? null : rfs.fileStore().map(Path::of).orElse(null);
+        if (rfs == null || store == null) {
+            return List.of();
+        }
+        boolean isPrimary = isWritable(store);
+        // In any other state, the store may be outdated or in the middle of a resync.
+        if (!isPrimary && !isSecondary(module)) {
+            return List.of();
+        }
+        try {
+            return of(store).sync(module, store, isPrimary, rfs.localPaths());
+        } catch (IOException e) {
+            if (isPrimary == isWritable(store)) {
+                throw e;
+            }
+            return List.of(); // The roles have changed meanwhile.
+        }
+    }
+
+    private boolean isSecondary(String module) throws IOException {
+        return context.states()
+                .of(module)
+                .equals(new DisplayState(ModuleState.SECOND, Substate.Ready));
+    }
+
+    private static boolean isWritable(Path store) throws IOException {
+        Mount top = MountTable.read().top(store);
+        return top != null && top.type().equals(MountTable.REPLICATED) && !top.isSnapshot();
+    }
+
+    /** Creates the store of a module that is about to get one. */
+    private void choose(Call call) throws IOException, CommandFailed {
+        String module = Modules.valid(call.module());
+        Path store = storeOf(module).orElse(null);
+        if (store == null) {
+            store = Path.of(ReplicatedDirectory.fileStoreOf(module));
+            for (String each : context.modules().configured()) {
+                CommandFailed.require(
+                        !FreedDirectories.of(context.modules().active(each)).contains(store),
+                        "the module %s replicates %s already".formatted(each, store));
+            }
+            of(store).reset(store);
+        }
+        of(store)
+                .choose(
+                        Objects.requireNonNullElse(call.find(ServiceOperations.CHOSEN), List.of()),
+                        call.has(ServiceOperations.CLAIMS) ? Standing.CLAIMED : Standing.YIELDED);
+        var _ = sync(module);
+    }
+
+    private void copy(Call call) throws IOException, CommandFailed {
+        ModuleHome module = context.configured(call);
+        var files = new ArrayList<String>();
+        for (String typed : call.get(ServiceOperations.FILES)) {
+            files.add(transfer.copyable(Path.of(typed)));
+        }
+        var nodes = new ArrayList<>(List.of(context.cluster().required().ownNode()));
+        if (Files.notExists(module.replicaSite())) {
+            nodes.add(copyToPeer(module, files, call));
+        }
+        if (storeOf(module.name()).isEmpty()) {
+            call.hint(
+                    "Repeat this after each change, or see \"Synced files\" in the manual's page on unreplicated data.");
+            return;
+        }
+        // The primary comes first, or the secondary would get the earlier version back.
+        boolean follows = true;
+        for (String node : isSecondary(module.name()) ? nodes.reversed() : nodes) {
+            follows &= transfer.choose(node, module.name(), files, true);
+        }
+        if (follows) {
+            call.step("Later changes on the primary are copied automatically.");
+        }
+        board.refresh();
+    }
+
+    /** Returns the peer. */
+    private String copyToPeer(ModuleHome module, List<String> files, Call call)
+            throws IOException, CommandFailed {
+        var standby = new StandbyFiles(context);
+        String peer = standby.peerOf(module).orElse(null);
+        if (peer == null) {
+            throw new CommandFailed(
+                    Code.CONFLICT, module.name() + " is not a mirror that has run on two nodes");
+        }
+        List<String> differing = standby.differing(peer, files);
+        if (differing.isEmpty()) {
+            call.step(peer + " has the same files already.");
+        }
+        transfer.send(peer, FileTransfer.asEntries(differing), true).forEach(call::step);
+        return peer;
+    }
+}
