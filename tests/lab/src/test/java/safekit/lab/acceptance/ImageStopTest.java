@@ -27,7 +27,7 @@ class ImageStopTest extends PlannedStopTest {
         pair.paired();
         limitLink("8mbit");
         String checksums = closeFiles(24);
-        awaitStatus(node1, "KiB in flight");
+        awaitStatus(node1, " KiB ");
         node1.mark().swap().becomes("PRIM Transient");
         node1.neverLogged(STOP_PRIM);
         node1.becomes("SECOND Ready");

@@ -24,12 +24,12 @@ public record CommitState(Rfs.Commit mode, long unconfirmedBytes, long unconfirm
         return unconfirmedBytes == 0 && unconfirmedMillis == 0;
     }
 
-    /** For the text of {@code safekit status}. */
+    /** Explains "synced data" in the table of {@code safekit status}. */
     String describe() {
-        String amount = isIdle() ? "nothing" : Math.ceilDiv(unconfirmedBytes, KIB) + " KiB";
-        String age =
-                unconfirmedMillis == 0 ? "" : ", oldest change " + unconfirmedMillis + " ms ago";
-        return "commit=\"%s\", %s in flight%s.".formatted(mode.word(), amount, age);
+        String age = unconfirmedMillis == 0 ? "" : " and " + unconfirmedMillis + " ms";
+        String lag = Math.ceilDiv(unconfirmedBytes, KIB) + " KiB" + age + " behind";
+        return "writes are safe after fsync; the secondary is %s."
+                .formatted(isIdle() ? "up to date" : lag);
     }
 
     /** The words for {@link Condition#print}, each with its separator. */

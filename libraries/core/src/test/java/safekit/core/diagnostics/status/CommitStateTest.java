@@ -32,7 +32,7 @@ class CommitStateTest {
                         "MODULE  KIND    SERVED BY  DATA",
                         "db      mirror  node1      synced data safe on both nodes",
                         "",
-                        "db: commit=\"sync\", 5 KiB in flight, oldest change 3 ms ago.",
+                        "db: writes are safe after fsync; the secondary is 5 KiB and 3 ms behind.",
                         "",
                         "All is well.");
         Verdict.Line withoutPrimary =
@@ -56,7 +56,7 @@ class CommitStateTest {
     @Test
     void a_primary_without_a_secondary_does_not_report_that_nothing_is_in_flight() {
         assertThat(report(member("node1", "ALONE Ready;commit=sync")).text())
-                .noneMatch(line -> line.contains("in flight"));
+                .noneMatch(line -> line.contains("the secondary is"));
     }
 
     @Test
