@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import safekit.core.base.DisplayState;
 import safekit.core.diagnostics.message.Level;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
@@ -19,12 +20,18 @@ final class Sentences {
     /** How the state machine words its decisions in the log. */
     private static final Pattern DECISION = Pattern.compile("[A-Z]+: (.+)");
 
+    private static final String PEER_UNKNOWN =
+            Message.REMOTE_STATE.line(DisplayState.PEER_UNKNOWN.toString()).text();
+
     private record Form(Pattern line, String sentence) {}
 
     private Sentences() {}
 
     /** The sentence for a line; empty when the line adds nothing to those around it. */
     static String of(LogLine line) {
+        if (line.text().equals(PEER_UNKNOWN)) {
+            return "The other node was unreachable, or its module was stopped.";
+        }
         Form form = FORMS.get(line.key());
         if (form != null) {
             return form.line().matcher(line.text()).replaceFirst(form.sentence());

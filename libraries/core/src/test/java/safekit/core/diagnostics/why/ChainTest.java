@@ -90,7 +90,7 @@ class ChainTest {
                         Why web is ALONE Ready on this node:
                           2026-12-17 08:00:20.000000  This node decided: the primary has stopped answering, so a failover is prepared.
                           2026-12-17 08:00:21.000000  The heartbeat default was lost.
-                          2026-12-17 08:00:22.000000  The other node was UNKNOWN Unknown.
+                          2026-12-17 08:00:22.000000  The other node was unreachable, or its module was stopped.
                           2026-12-17 08:00:23.000000  The other node is unreachable, so this node takes over.
                           2026-12-17 08:00:24.000000  This node became ALONE Transient.
                           2026-12-17 08:00:25.000000  The virtual address 10.0.0.9 was set.
@@ -99,7 +99,7 @@ class ChainTest {
 
                         The other node, as this one saw it:
                           2026-12-17 08:00:05.000000  The other node was PRIM Ready.
-                          2026-12-17 08:00:22.000000  The other node was UNKNOWN Unknown.
+                          2026-12-17 08:00:22.000000  The other node was unreachable, or its module was stopped.
                         What another node did and why: run safekit why -m web there.
                         """);
     }
