@@ -1,33 +1,39 @@
 import { FormGroup, FormSelect, FormSelectOption, Title } from '@patternfly/react-core';
 import { type ReactNode, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatDuration, formatTime } from '../ui/format';
+import { formatTime } from '../ui/format';
 import { timeZone } from '../ui/preferences';
-import { useNow } from '../ui/Time';
-import { nearest, timelineOf } from './timeline';
+import { PointsTimeline } from './PointsTimeline';
+import { marksOf, type Store } from './timeline';
 import './replica.css';
 
 interface Props {
-  /** The newest first. */
-  times: string[];
+  store: Store;
   /** What can be done with the selected point. */
   children: (point: string) => ReactNode;
 }
 
-export function RecoveryPoints({ times, children }: Props) {
+export function RecoveryPoints({ store, children }: Props) {
+  const { points: times, kept = [] } = store;
+  const marks = marksOf(store);
   const { t } = useTranslation('replica');
   const id = useId();
   const isUtc = timeZone.useValue() === 'utc';
   const [selected, setSelected] = useState('');
   // New points must not move the entries while the user is choosing one.
   const [frozen, setFrozen] = useState<string[]>();
+  const labelOf = (point: string) => {
+    const time = formatTime(point, isUtc);
+    const isKept = kept.some((each) => Date.parse(each) === Date.parse(point));
+    return isKept ? t('points.kept', { time }) : time;
+  };
   if (times.length === 0) return <p>{t('points.none')}</p>;
   return (
     <>
       <Title headingLevel="h2" size="lg">
         {t('points.title', { count: times.length })}
       </Title>
-      <Timeline times={times} selected={selected} onSelect={setSelected} />
+      <PointsTimeline {...{ times, kept, marks, selected }} onSelect={setSelected} />
       <div className="sk-module-row">
         <FormGroup label={t('points.label')} fieldId={id}>
           <FormSelect
@@ -39,7 +45,7 @@ export function RecoveryPoints({ times, children }: Props) {
           >
             <FormSelectOption value="" label={t('points.choose')} />
             {(frozen ?? times).map((time) => (
-              <FormSelectOption key={time} value={time} label={formatTime(time, isUtc)} />
+              <FormSelectOption key={time} value={time} label={labelOf(time)} />
             ))}
           </FormSelect>
         </FormGroup>
@@ -51,38 +57,5 @@ export function RecoveryPoints({ times, children }: Props) {
           <p role="status">{t('points.expired')}</p>
         ))}
     </>
-  );
-}
-
-/** For the keyboard and screen readers, the list below it has the same points. */
-function Timeline(props: { times: string[]; selected: string; onSelect: (time: string) => void }) {
-  const { t } = useTranslation(['replica', 'common']);
-  const { span, points, marks } = timelineOf(props.times, useNow());
-  const selected = points.find(({ time }) => time === props.selected);
-  return (
-    <svg
-      className="sk-replica-timeline"
-      height="64"
-      aria-hidden
-      onClick={({ currentTarget, clientX }) => {
-        const { left, width } = currentTarget.getBoundingClientRect();
-        props.onSelect(nearest(points, (100 * (clientX - left)) / width));
-      }}
-    >
-      {points.map(({ time, x }) => (
-        <line key={time} x1={`${x}%`} x2={`${x}%`} y1="12" y2="40" />
-      ))}
-      {selected && <circle cx={`${selected.x}%`} cy="10" r="6" />}
-      <rect y="40" width="100%" height="1" />
-      <text y="58">{t('common:ago', { time: formatDuration(span) })}</text>
-      {marks.map(({ age, x }) => (
-        <text key={age} x={`${x}%`} y="58" textAnchor="middle">
-          {formatDuration(age)}
-        </text>
-      ))}
-      <text x="100%" y="58" textAnchor="end">
-        {t('points.now')}
-      </text>
-    </svg>
   );
 }

@@ -75,7 +75,7 @@ function Replica({ view }: { view: ModuleView }) {
               </Alert>
             )}
             {report.store && (
-              <RecoveryPoints times={report.store.points}>
+              <RecoveryPoints store={report.store}>
                 {(point) => <PointActions view={view} point={point} onRecover={setRecovery} />}
               </RecoveryPoints>
             )}

@@ -61,7 +61,20 @@ test('empty fields clear the address and the bandwidth limit, but keep the store
 
 test('the timeline has room for the last minutes, and tolerates a clock that is ahead', () => {
   const times = ['2027-01-03T12:00:09Z', '2027-01-03T11:55:00Z', '2027-01-01T12:00:00Z'];
-  const { points } = timelineOf(times, Date.parse('2027-01-03T12:00:00Z'));
+  const { place } = timelineOf(times, Date.parse('2027-01-03T12:00:00Z'), true);
+  const points = times.map((time) => ({ time, x: place(time) }));
   expect(points.map(({ x }) => Math.round(x))).toEqual([100, 78, 0]);
   expect(nearest(points, 60)).toBe(times[1]);
+});
+
+test('the axis has round times that do not crowd each other, over any span', () => {
+  const now = Date.parse('2027-01-03T12:07:13Z');
+  for (const seconds of [5, 600, 48 * 3600, 31 * 86400]) {
+    const { ticks } = timelineOf([new Date(now - seconds * 1000).toISOString()], now, true);
+    const gaps = ticks.map(({ x }, index) => (ticks[index + 1]?.x ?? 100) - x);
+    expect(Math.min(...gaps)).toBeGreaterThan(9);
+  }
+  const { ticks } = timelineOf(['2027-01-01T12:00:00Z'], now, true);
+  expect(ticks[0]).toEqual({ x: 0, day: '2027-01-01', clock: '12:00' });
+  expect(ticks[1]?.clock).toMatch(/:00$/);
 });
