@@ -6,11 +6,12 @@ import { ModuleActions } from '../actions/ModuleActions';
 import { modulePath } from '../actions/offers';
 import type { ModuleView } from '../live/moduleView';
 import { ProtectionOffer } from '../protection/ProtectionOffer';
+import { ReplicaCell } from '../replica/ReplicaTile';
 import { formatList } from '../ui/format';
 import { FarmDiagram, MirrorDiagram, ReplicaDiagram } from './Diagrams';
 import { NodeCell } from './NodeTile';
 import { Protection } from './Protection';
-import { summaryOf } from './summary';
+import { type Summary, summaryOf } from './summary';
 import { ToneIcon } from './ToneIcon';
 
 const MODES = ['mirror', 'farm', 'light'] as const;
@@ -46,17 +47,40 @@ export function ModuleCard({ view }: { view: ModuleView }) {
   );
 }
 
+/** The sentences that only repeat the states of the nodes. */
+const EVIDENT: Summary['key'][] = [
+  'protected',
+  'shared',
+  'running',
+  'partly',
+  'peerUnreachable',
+  'noStandby',
+  'resyncing',
+  'changing',
+  'changingOn',
+  'stopped',
+  'stoppedAlone',
+  'unknown',
+];
+
+/** One line if possible, so that many modules fit on the first screen. */
 export function ModuleRow({ view }: { view: ModuleView }) {
+  const { key, tone, text } = useSummary(view);
+  const { replica } = view;
+  const isEvident = EVIDENT.includes(key);
+  const isLost = view.nodes.every((each) => !each.isReachable);
   return (
     <article className="sk-row" aria-label={view.module}>
-      <div className="sk-row__text">
+      <div className="sk-row__name" title={text}>
+        <ToneIcon tone={tone} />
         <Name view={view} />
-        <Sentence view={view} />
       </div>
       <div className="sk-row__nodes">
         {view.nodes.map((node) => (
           <NodeCell key={node.node} view={view} target={node} />
         ))}
+        {replica && (isLost || key === 'promoted') && <ReplicaCell view={view} replica={replica} />}
+        <p className={isEvident ? 'pf-v6-screen-reader' : 'sk-row__sentence'}>{text}</p>
       </div>
       <ModuleActions view={view} isCompact />
     </article>
@@ -76,15 +100,21 @@ function Name({ view }: { view: ModuleView }) {
   );
 }
 
-function Sentence({ view }: { view: ModuleView }) {
+function useSummary(view: ModuleView) {
   const { t } = useTranslation('monitoring');
   const { key, tone, active, others } = summaryOf(view);
   const text = t(`summary.${key}`, { active: formatList(active), others: formatList(others) });
-  const isStale = view.staleSince !== undefined;
+  return view.staleSince === undefined
+    ? { key, tone, text }
+    : { key, tone: 'unknown' as const, text: t('lastKnown', { text }) };
+}
+
+function Sentence({ view }: { view: ModuleView }) {
+  const { tone, text } = useSummary(view);
   return (
-    <p className={isStale ? 'sk-sentence sk-subtle' : 'sk-sentence'}>
-      <ToneIcon tone={isStale ? 'unknown' : tone} />
-      {isStale ? t('lastKnown', { text }) : text}
+    <p className={view.staleSince === undefined ? 'sk-sentence' : 'sk-sentence sk-subtle'}>
+      <ToneIcon tone={tone} />
+      {text}
     </p>
   );
 }

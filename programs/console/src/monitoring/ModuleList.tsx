@@ -6,7 +6,9 @@ import type { ModuleView } from '../live/moduleView';
 import { preference } from '../ui/preferences';
 import { ModuleCard, ModuleRow } from './ModuleCard';
 
-/** With more modules, the list is the default and there is a filter. */
+/** With more modules, the list is the default. */
+const MAX_DIAGRAMS = 3;
+/** With more modules, there is a filter. */
 const FEW = 6;
 
 const display = preference('monitoring', ['auto', 'diagrams', 'list']);
@@ -16,7 +18,7 @@ export function ModuleList({ modules }: { modules: ModuleView[] }) {
   const [filter, setFilter] = useState('');
   const chosen = display.useValue();
   const hasMany = modules.length > FEW;
-  const isList = modules.length > 1 && (chosen === 'auto' ? hasMany : chosen === 'list');
+  const isList = modules.length > (chosen === 'auto' ? MAX_DIAGRAMS : 1) && chosen !== 'diagrams';
   const wanted = hasMany ? filter.trim().toLowerCase() : '';
   const shown = modules.filter(({ module }) => module.toLowerCase().includes(wanted));
   return (
@@ -25,7 +27,10 @@ export function ModuleList({ modules }: { modules: ModuleView[] }) {
         <Controls isList={isList} filter={hasMany ? filter : undefined} onFilter={setFilter} />
       )}
       {shown.length === 0 && <p role="status">{t('modules.noMatch', { filter })}</p>}
-      <div className={isList ? 'sk-panel' : 'sk-modules__cards'} hidden={shown.length === 0}>
+      <div
+        className={isList ? 'sk-panel sk-rows' : 'sk-modules__cards'}
+        hidden={shown.length === 0}
+      >
         {shown.map((view) => (
           <Module key={view.module} view={view} isRow={isList} />
         ))}

@@ -9,8 +9,9 @@ import { ErrorAlert } from '../ui/ErrorAlert';
 import { PageHeader } from '../ui/PageHeader';
 import { ModuleList } from './ModuleList';
 import { Problems } from './Problems';
+import { RecentIncidents } from './RecentIncidents';
 import { Setup } from './Setup';
-import { isAboutSetup } from './verdict';
+import { isAboutSetup, isUrgent } from './verdict';
 import { VerdictPanel } from './VerdictPanel';
 import './monitoring.css';
 
@@ -34,15 +35,24 @@ function Cluster({ status, isStale }: { status: Schema<'ClusterStatus'>; isStale
   const modules = useModules();
   const layout = useQuery({ ...layoutQuery, staleTime: Infinity });
   if (!modules) return <Loading />;
+  const hasModules = modules.length > 0;
+  const isSplit = hasModules && status.matters.some(isUrgent);
   const problems = <Problems matters={status.matters} isStale={isStale} />;
   return (
     <>
       <VerdictPanel status={status} modules={modules} />
-      {status.level !== 'well' && problems}
       {layout.error && !isStale && <ErrorAlert error={layout.error} onRetry={layout.refetch} />}
-      {status.matters.some(isAboutSetup) && <Setup missing={status.node ? 'modules' : 'cluster'} />}
-      {modules.length > 0 && <ModuleList modules={modules} />}
-      {status.level === 'well' && problems}
+      <div className="sk-cluster" data-split={isSplit || undefined}>
+        {status.level !== 'well' && problems}
+        <div className="sk-cluster__main">
+          {status.matters.some(isAboutSetup) && (
+            <Setup missing={status.node ? 'modules' : 'cluster'} />
+          )}
+          {hasModules && <ModuleList modules={modules} />}
+          {status.level === 'well' && problems}
+          <RecentIncidents modules={modules} />
+        </div>
+      </div>
     </>
   );
 }

@@ -5,8 +5,10 @@ import { isActive, isChanging, isPromoted, type ModuleView, nodeNames } from '..
 import { formatDuration, formatList } from '../ui/format';
 import { sentence } from '../ui/text';
 import { useNow } from '../ui/Time';
+import { type Shared, sharedText, sharedWhat } from './shared';
 import { ToneIcon } from './ToneIcon';
-import { verdictOf } from './verdict';
+import { useModuleNames } from './useModuleNames';
+import { failoversOf, verdictOf } from './verdict';
 
 const NAMED = 3;
 
@@ -15,27 +17,38 @@ interface Props {
   modules: ModuleView[];
 }
 
-/** The first line of the page, and where the applications run. */
+/** The first line of the page, the recent failovers, and where the applications run. */
 export function VerdictPanel({ status, modules }: Props) {
   const { t } = useTranslation('monitoring');
   const { isError, dataUpdatedAt } = useStatus();
   const staleSince = useLive((live) => live.staleSince) ?? (isError ? dataUpdatedAt : undefined);
-  const {
-    key,
-    tone,
-    count = 0,
-    title = '',
-    module = '',
-  } = verdictOf(status, staleSince !== undefined);
+  const { key, tone, count = 0, worst, module = '' } = verdictOf(status, staleSince !== undefined);
+  const names = useModuleNames();
+  const titleOf = (shared: Shared) =>
+    shared.length === 1
+      ? shared[0].title
+      : t('problems.shared', { modules: names(shared, true), what: sharedWhat(shared) });
   return (
     <section className="sk-verdict" data-tone={tone} aria-label={t('verdict.region')}>
       <ToneIcon tone={tone} />
       <div>
         <div role="status">
           <h2 className="sk-verdict__headline">
-            {key === 'critical' ? sentence(title) : t(`verdict.${key}`, { count, module })}
+            {key === 'critical'
+              ? worst && sentence(titleOf(worst))
+              : t(`verdict.${key}`, { count, module })}
           </h2>
         </div>
+        {failoversOf(status.matters).map((failover) => (
+          <p key={failover[0].id} className="sk-verdict__failover">
+            {t('verdict.failover', {
+              modules: names(failover),
+              from: failover[0].item,
+              to: failover[0].node,
+              time: sharedText(failover.map(({ parameters }) => parameters.time ?? '')),
+            })}
+          </p>
+        ))}
         {staleSince !== undefined ? (
           <Silence node={status.node} since={staleSince} />
         ) : (
@@ -65,13 +78,21 @@ function Whereabouts({ status, modules }: Props) {
   }));
   const heard = status.nodes.filter((each) => each.heard).length;
   const nowhere = heard === status.nodes.length ? 'notRunning' : 'runsNowhere';
+  const [first] = running;
+  const isTogether = running.every(
+    ({ nodes, how }) =>
+      how === 'runsOn' && nodes.length > 0 && nodes.join() === first?.nodes.join(),
+  );
+  const count = running.filter(({ nodes }) => nodes.length > 0).length;
+  const total = modules.length;
   const places =
-    modules.length > NAMED
+    total > NAMED
       ? [
-          t('verdict.runningCount', {
-            count: running.filter(({ nodes }) => nodes.length > 0).length,
-            total: modules.length,
-          }),
+          isTogether
+            ? t('verdict.allRunOn', { total, nodes: formatList(first?.nodes ?? []) })
+            : count === 0 && nowhere === 'runsNowhere'
+              ? t('verdict.allRunNowhere', { total })
+              : t('verdict.runningCount', { count, total }),
         ]
       : running.map(({ module, nodes, how }) =>
           nodes.length > 0

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { example, matter } from '../live/moduleView.fixture';
 import { checkersOf, hasDiverged, hasVirtualIps, heartbeatOf, replicationOf } from './links';
 import { summaryOf } from './summary';
+import { incidentsOf, occurrencesIn } from './incidents';
+import { sharedSteps, sharedText, sharedWhat } from './shared';
 import { groupsOf, type Matter, verdictOf } from './verdict';
 
 const mirror = (...sides: Parameters<typeof example>[1][]) => example('mirror', ...sides);
@@ -22,7 +24,7 @@ test('a problem needs no code in the console, and counts once with its consequen
   expect(verdictWith(cause, effect)).toMatchObject({ key: 'attention', count: 1 });
   expect(verdictWith({ ...effect, level: 'down' }, cause)).toMatchObject({
     tone: 'danger',
-    title: effect.title,
+    worst: [{ title: effect.title }],
   });
 });
 
@@ -132,6 +134,60 @@ test('a consequence is listed under its cause, and gives the group its level', (
   const effect = matter('MIRROR_STOPPED', { level: 'down', causedBy: cause.id });
   const note = matter('ACKNOWLEDGED', { level: 'well', item: cause.id });
   expect(groupsOf([effect, note, cause])).toEqual([
-    { cause, effects: [effect], worst: effect, notes: [note] },
+    { cause: [cause], effects: [[effect]], worst: effect, notes: [note] },
+  ]);
+});
+
+const inModules = (code: string, others: (module: string) => Partial<Matter>) =>
+  ['db', 'web'].map((module) => matter(code, { id: code + module, module, ...others(module) }));
+
+test('the same consequence in several modules is listed once', () => {
+  const dead = matter('NODE_UNREACHABLE');
+  const effects = inModules('HEARTBEAT_MISSING', (module) => ({
+    causedBy: dead.id,
+    what: `no heartbeat from node1 for ${module === 'db' ? 12 : 9} s`,
+  }));
+  expect(groupsOf([dead, ...effects]).flatMap((each) => each.effects.map(sharedWhat))).toEqual([
+    'no heartbeat from node1 for 9–12 s',
+  ]);
+  expect(groupsOf(inModules('PORT', (module) => ({ what: `port ${module.length}` })))).toHaveLength(
+    2,
+  );
+  expect(verdictWith(...inModules('STOPPED', () => ({}))).count).toBe(1);
+  expect(sharedText(['2027-01-05 06:00:09', '2027-01-05 06:00:01'])).toBe(
+    '2027-01-05 06:00:01–06:00:09',
+  );
+});
+
+test('the promotion of all replicas comes first, and once', () => {
+  const step = (command: string) => ({ when: '', node: 'node3', command });
+  const lost = inModules('REPLICA_WITHOUT_PAIR', (module) => ({
+    steps: [step('safekit replica promote-all'), step(`safekit replica promote -m ${module}`)],
+  }));
+  const [first] = groupsOf([matter('NODE_UNREACHABLE'), ...lost]);
+  expect(first && sharedSteps(first.cause)).toEqual([step('safekit replica promote-all')]);
+});
+
+test('one failure is one incident, and a takeover that was given up is none', () => {
+  const logged = (module: string, minute: number, ...lines: [number, string?][]) =>
+    occurrencesIn(
+      lines.map(([key, state], id) => ({
+        id,
+        key,
+        text: `Local state ${state}`,
+        time: new Date(minute * 60_000).toISOString(),
+      })),
+      { module, node: 'node2', peer: 'node1' },
+    );
+  const incidents = incidentsOf([
+    ...logged('db', 0, [505], [512, 'ALONE Transient'], [512, 'ALONE Ready']),
+    ...logged('web', 1, [505], [512, 'ALONE Ready']),
+    ...logged('dns', 1, [505], [512, 'WAIT NotReady'], [512, 'ALONE Ready']),
+    ...logged('db', 60, [512, 'PRIM Ready'], [514], [512, 'ALONE Ready']),
+    ...logged('web', 60, [512, 'PRIM Ready'], [512, 'ALONE Ready']),
+  ]);
+  expect(incidents.map((each) => [each[0].kind, ...each.map(({ module }) => module)])).toEqual([
+    ['secondaryLost', 'db'],
+    ['failover', 'db', 'web'],
   ]);
 });

@@ -1,4 +1,5 @@
 import type { Schema } from '../api/types';
+import { groupBy, keyOf, type Shared } from './shared';
 import type { Tone } from './summary';
 
 export type Matter = Schema<'ClusterStatusFinding'>;
@@ -16,35 +17,63 @@ function isListed(matter: Matter): boolean {
   );
 }
 
-/** A root cause with its consequences. */
+/** Whether it is neither a notice nor the expected result of planned work. */
+export function isUrgent({ level, expected }: Matter): boolean {
+  return level !== 'well' && !expected;
+}
+
+/** A root cause, which several modules may report, with its consequences. */
 export interface Group {
-  cause: Matter;
-  effects: Matter[];
+  cause: Shared;
+  effects: Shared[];
   worst: Matter;
   /** Notices about these problems, such as their acknowledgements. */
   notes: Matter[];
 }
 
+/** Quarantines pile up, so their notices share an entry whatever their reasons. */
+function groupKey(cause: Matter): string {
+  return cause.code === 'QUARANTINE' && cause.level === 'well' ? cause.code : keyOf(cause);
+}
+
+/** The loss of a site comes first, because nothing can be run on its unreachable nodes. */
+function inOrder(matters: Matter[]): Matter[] {
+  const isSiteLost = ({ code, level }: Matter) =>
+    code === 'REPLICA_WITHOUT_PAIR' && level !== 'well';
+  return [...matters.filter(isSiteLost), ...matters.filter((each) => !isSiteLost(each))];
+}
+
+function causeOf(matter: Matter, matters: Matter[]): Matter {
+  return matters.find(({ id }) => id === matter.causedBy) ?? matter;
+}
+
 /** The groups in the order of the report, which begins with the worst problem. */
 export function groupsOf(matters: Matter[]): Group[] {
-  const groups = new Map<Matter, Group>();
-  const listed = matters.filter(isListed);
-  for (const each of listed) {
-    if (listed.some(({ id }) => id === each.item)) continue;
-    const cause = matters.find(({ id }) => id === each.causedBy) ?? each;
-    const group = groups.get(cause) ?? { cause, effects: [], worst: each, notes: [] };
-    if (each !== cause) group.effects.push(each);
-    group.notes.push(...listed.filter(({ item }) => item === each.id));
-    groups.set(cause, group);
-  }
-  return [...groups.values()];
+  const listed = inOrder(matters).filter(isListed);
+  const problems = listed.filter(({ item }) => listed.every(({ id }) => id !== item));
+  return groupBy(problems, (each) => groupKey(causeOf(each, matters))).map((members) => {
+    const causes = [...new Set(members.map((each) => causeOf(each, matters)))] as Shared;
+    const effects = members.filter((each) => !causes.includes(each));
+    return {
+      cause: causes,
+      effects: groupBy(effects, keyOf),
+      worst: members[0],
+      notes: listed.filter(({ item }) => members.some(({ id }) => id === item)),
+    };
+  });
+}
+
+/** The recent failovers, with one entry for each direction. */
+export function failoversOf(matters: Matter[]): Shared[] {
+  const done = matters.filter(({ code }) => code === 'FAILOVER_DONE');
+  return groupBy(done, ({ item, node }) => `${item} ${node}`);
 }
 
 export interface Verdict {
   key: 'stale' | 'critical' | 'attention' | 'unprotected' | 'planned' | 'setup' | 'well';
   tone: Tone;
-  /** The title of the first critical problem. */
-  title?: string;
+  /** The first critical problem, in all the modules that have it. */
+  worst?: Shared;
   /** The number of root causes that need attention. */
   count?: number;
   /** The module that is not protected yet. */
@@ -55,10 +84,10 @@ export interface Verdict {
 export function verdictOf({ level, matters }: Schema<'ClusterStatus'>, isStale: boolean): Verdict {
   if (isStale) return { key: 'stale', tone: 'unknown' };
   if (level === 'well') return { key: 'well', tone: 'success' };
-  const open = matters.filter((each) => each.level !== 'well' && !each.expected);
-  const [worst] = open;
-  if (worst?.level === 'down') return { key: 'critical', tone: 'danger', title: worst.title };
-  const count = new Set(open.map((each) => each.causedBy ?? each.id)).size;
+  const open = inOrder(matters).filter(isUrgent);
+  const [worst] = groupBy(open, keyOf).filter(([first]) => first.level === 'down');
+  if (worst) return { key: 'critical', tone: 'danger', worst };
+  const count = new Set(open.map((each) => keyOf(causeOf(each, matters)))).size;
   if (count > 0) return { key: 'attention', tone: 'warning', count };
   const unprotected = matters.find(({ code }) =>
     /^(FIRST_PRIMARY_NEEDED|NEVER_STARTED|IMPORT_(PENDING|RUNNING)|RESYNCING)$/.test(code ?? ''),

@@ -7,6 +7,20 @@ import { isPromoted, type ModuleView, type ReplicaView } from '../live/moduleVie
 import { formatDuration } from '../ui/format';
 import { UnreachableLabel } from '../ui/StateLabel';
 
+/** The replica in a row of the list, when it is the way forward or runs the application. */
+export function ReplicaCell({ view, replica }: { view: ModuleView; replica: ReplicaView }) {
+  const { t } = useTranslation('replica');
+  const { node } = replica;
+  return (
+    <div className="sk-row__node">
+      <Link to={modulePath(view.module, 'replica')}>
+        {isPromoted(view) ? node : t('promoteOn', { node })}
+      </Link>
+      {isPromoted(view) && <Label>{t('promoted')}</Label>}
+    </div>
+  );
+}
+
 /** The third node in the diagram of a mirror. */
 export function ReplicaTile({ view, replica }: { view: ModuleView; replica: ReplicaView }) {
   const { t } = useTranslation(['replica', 'common']);
