@@ -3,6 +3,7 @@ import { expect, openConsole, openLab, review, test, TRANSITION } from './suppor
 import { ModuleForm } from './support/form';
 import { addImportingTemplate } from './support/importing';
 import { load } from './support/load';
+import { openTab } from './support/moduleTabs';
 import { newModule } from './support/modules';
 import { confirm } from './support/monitoring';
 import { ModuleWizard } from './support/wizard';
@@ -208,7 +209,7 @@ test('the module page shows what a server reports, and its journal', async ({ pa
   await expect(row('shop-db-1')).toContainText(/unhealthy.*postgres:16.*shop/);
   await expect(page.getByText(/\d.* free of \d/)).toBeVisible();
   await review(page, 'module-workload');
-  await page.getByRole('link', { name: 'Application log' }).click();
+  await openTab(page, 'Application log');
   await expect(page.getByText('no such user')).toBeVisible();
   await load(page, page.url().replace('/node1/', '/node2/'));
   await expect(page.getByText('is not mounted on node2')).toBeVisible();

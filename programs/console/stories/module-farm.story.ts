@@ -8,7 +8,7 @@ const FARM = '/monitoring/modules/farm';
 test('the tabs of a farm show its load balancing, and nothing about data', async ({ page }) => {
   await openConsole(page, node1, FARM);
   await expect(page.getByRole('heading', { name: 'Farm module farm' })).toBeVisible();
-  await expect(page.getByRole('link', { name: /^(Quarantine|Replication)$/ })).toHaveCount(0);
+  await expect(page.getByRole('link', { name: /^(Data|Quarantine|Replication)$/ })).toHaveCount(0);
   await reviewTabs(page, 'module-farm', {
     Log: 'Local state UP Ready',
     Resources: 'Share of the traffic of group',

@@ -36,6 +36,11 @@ test('the timeline explains a switchover and leads to the log', async ({ page })
 
 test('the log follows, but does not move while it is read', async ({ page }) => {
   await openConsole(page, node1, NOTES);
+  await expect(page).toHaveURL(/notes\/overview/);
+  await expect(page.getByRole('article', { name: 'notes' })).toContainText('can take over');
+  await expect(page.getByText('No incident was found')).toBeVisible();
+  await review(page, 'module-overview');
+  await openTab(page, 'Log');
   await expect(page).toHaveURL(/nodes\/node1\/logs$/);
   const log = page.getByRole('region', { name: 'Log of node1' });
   const rows = log.locator('tbody tr');
@@ -230,8 +235,10 @@ test('a light module has only its node, and no tabs about data', async ({ page }
   await node2.safekit('config', '-m', 'solo');
   await openConsole(page, node1, '/monitoring/modules/solo');
   await expect(page.getByRole('heading', { name: 'Light module solo' })).toBeVisible();
-  await expect(page).toHaveURL(/solo\/nodes\/node2\/logs$/);
-  await expect(page.getByRole('link', { name: /^(Quarantine|Replication|node1)$/ })).toHaveCount(0);
+  await expect(page).toHaveURL(/solo\/overview\?node=node2$/);
+  await expect(
+    page.getByRole('link', { name: /^(Data|Quarantine|Replication|node1)$/ }),
+  ).toHaveCount(0);
   await reviewTabs(page, 'module-light', {
     Log: 'The module has not logged anything on this node yet.',
     Resources: 'state.local',
@@ -299,7 +306,7 @@ test('each tab says what it can while a node is down', async ({ page }) => {
   await page.goto(node1.url('/monitoring/modules/solo'));
   const allDown = 'No node of this module can be reached.';
   await reviewTabs(page, 'module-light-down', { Log: allDown, 'Health check': allDown });
-  await expect(page.getByRole('link', { name: /^(Quarantine|Replication)$/ })).toHaveCount(0);
+  await expect(page.getByRole('link', { name: /^(Data|Quarantine|Replication)$/ })).toHaveCount(0);
   await openConsole(page, node1);
   const debug = await choose(page.getByRole('article', { name: 'notes' }), 'Download the snapshot');
   await expect(debug).toContainText('node2 is unreachable and will be left out.');

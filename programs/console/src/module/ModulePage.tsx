@@ -9,14 +9,16 @@ import { Loaded } from '../ui/Loaded';
 import { PageHeader } from '../ui/PageHeader';
 import { NodeCards } from './NodeCards';
 import { defaultNode, nodesOf, nodeToAsk } from './nodes';
-import { MODULE_TABS, NODE_TABS, type Tab, tabPath } from './paths';
+import { GROUPS, MODULE_TABS, NODE_TABS, type Tab, tabPath } from './paths';
 import { type TabContext, useTab } from './tab';
 import './module.css';
 
 const TABS = [...NODE_TABS, ...MODULE_TABS];
+const MIRROR_TABS: Tab[] = [...GROUPS.data, 'drill'];
 const MODES = ['mirror', 'farm', 'light'] as const;
 
 const HELP: Record<Tab, string> = {
+  overview: 'console#a-module-in-detail',
   logs: 'messages',
   application: 'repair#the-applications-log',
   services: 'web-application',
@@ -37,7 +39,7 @@ export function ModulePage() {
   const { t } = useTranslation('module');
   const { module = '' } = useParams();
   const last = useLocation().pathname.split('/').findLast(Boolean);
-  const tab = TABS.find((each) => each === last) ?? 'logs';
+  const tab = TABS.find((each) => each === last) ?? 'overview';
   const status = useStatus();
   const found = useModules(module);
   const mode = MODES.find((each) => each === found?.[0]?.mode);
@@ -55,10 +57,11 @@ export function ModulePage() {
   );
 }
 
-/** Opens the log when the URL names no tab. */
+/** Without a tab in the URL, a module opens on its overview, and one of its nodes on its log. */
 export function FirstTab() {
   const { module, node } = useTab();
-  return <Navigate to={tabPath(module, node.name, 'logs')} replace />;
+  const tab = useParams().node ? 'logs' : 'overview';
+  return <Navigate to={tabPath(module, node.name, tab)} replace />;
 }
 
 function Frame({ module, view, tab }: { module: string; view?: ModuleView; tab: Tab }) {
@@ -88,17 +91,17 @@ function Frame({ module, view, tab }: { module: string; view?: ModuleView; tab: 
   const context = node && { module, mode: view.mode, layout: view.layout, nodes, node, via };
   return (
     <>
-      <NodeCards
-        module={module}
-        nodes={nodes}
-        selected={isOfNode ? node?.name : undefined}
-        tab={isOfNode ? tab : 'logs'}
-      />
+      {context && <TabLinks {...context} current={tab} />}
+      {(tab !== 'overview' || !context) && (
+        <NodeCards
+          module={module}
+          nodes={nodes}
+          selected={isOfNode ? node?.name : undefined}
+          tab={isOfNode ? tab : 'logs'}
+        />
+      )}
       {context ? (
-        <>
-          <TabLinks {...context} current={tab} />
-          <Outlet key={isOfNode ? `${module}/${node.name}` : module} context={context} />
-        </>
+        <Outlet key={isOfNode ? `${module}/${node.name}` : module} context={context} />
       ) : (
         <Alert
           variant="warning"
@@ -111,32 +114,51 @@ function Frame({ module, view, tab }: { module: string; view?: ModuleView; tab: 
   );
 }
 
-/** On a phone, the tabs scroll sideways. */
+/** On a phone, the groups scroll sideways. */
 function center(link: HTMLElement | null) {
   link?.parentElement?.scrollTo({ left: link.offsetLeft - (innerWidth - link.offsetWidth) / 2 });
 }
 
+/** The groups, and below them the tabs of the current group. */
 function TabLinks({ module, mode, node, current }: TabContext & { current: Tab }) {
   const { t } = useTranslation('module');
-  const hasData = mode === 'mirror';
-  const tabs = TABS.filter(
-    (tab) =>
-      hasData ||
-      tab === current ||
-      !['replication', 'drill', 'backups', 'replica', 'quarantine'].includes(tab),
-  );
+  const isOffered = (tab: Tab) =>
+    mode === 'mirror' || tab === current || !MIRROR_TABS.includes(tab);
+  const groups = (Object.keys(GROUPS) as (keyof typeof GROUPS)[]).map((name) => ({
+    name,
+    tabs: GROUPS[name].filter(isOffered) as Tab[],
+  }));
+  const open = groups.find(({ tabs }) => tabs.includes(current));
   return (
-    <nav aria-label={t('tabs.label')} className="sk-module-tabs">
-      {tabs.map((tab) => (
-        <Link
-          key={tab}
-          to={tabPath(module, node.name, tab)}
-          aria-current={tab === current ? 'page' : undefined}
-          ref={tab === current ? center : undefined}
-        >
-          {t(`tabs.${tab}`)}
-        </Link>
-      ))}
+    <nav aria-label={t('tabs.label')} className="sk-module-stack">
+      <div className="sk-module-groups">
+        {groups.map(
+          ({ name, tabs: [first] }) =>
+            first && (
+              <Link
+                key={name}
+                to={tabPath(module, node.name, first)}
+                aria-current={name === open?.name || undefined}
+                ref={name === open?.name ? center : undefined}
+              >
+                {t(`groups.${name}`)}
+              </Link>
+            ),
+        )}
+      </div>
+      {current !== 'overview' && (
+        <div className="sk-module-tabs">
+          {open?.tabs.map((tab) => (
+            <Link
+              key={tab}
+              to={tabPath(module, node.name, tab)}
+              aria-current={tab === current ? 'page' : undefined}
+            >
+              {t(`tabs.${tab}`)}
+            </Link>
+          ))}
+        </div>
+      )}
     </nav>
   );
 }

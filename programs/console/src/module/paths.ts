@@ -9,6 +9,7 @@ export const NODE_TABS = [
   'information',
 ] as const;
 export const MODULE_TABS = [
+  'overview',
   'timeline',
   'health',
   'drill',
@@ -19,6 +20,15 @@ export const MODULE_TABS = [
 ] as const;
 
 export type Tab = (typeof NODE_TABS)[number] | (typeof MODULE_TABS)[number];
+
+/** The tabs by the question that they answer. A group opens on its first tab. */
+export const GROUPS = {
+  overview: ['overview'],
+  history: ['timeline', 'logs', 'application'],
+  operation: ['services', 'resources', 'information'],
+  data: ['replication', 'replica', 'backups', 'quarantine'],
+  readiness: ['health', 'drill', 'whatif'],
+} as const satisfies Record<string, readonly Tab[]>;
 
 /** A tab of the whole module keeps the node in its query, for the way back. */
 export function tabPath(module: string, node: string, tab: Tab): string {

@@ -9,6 +9,10 @@ export const moduleRoute: RouteObject = {
     { index: true, lazy: { Component: FirstTab } },
     { path: 'nodes/:node?', lazy: { Component: FirstTab } },
     {
+      path: 'overview',
+      lazy: { Component: async () => (await import('./OverviewTab')).OverviewTab },
+    },
+    {
       path: 'nodes/:node/logs',
       lazy: { Component: async () => (await import('./log/LogTab')).LogTab },
     },

@@ -93,7 +93,7 @@ function Name({ view }: { view: ModuleView }) {
   return (
     <div className="sk-module__name">
       <h3>
-        <Link to={modulePath(view.module, 'timeline')}>{view.module}</Link>
+        <Link to={modulePath(view.module, 'overview')}>{view.module}</Link>
       </h3>
       {mode && <span className="sk-subtle">{t(`mode.${mode}`)}</span>}
     </div>
