@@ -27,6 +27,7 @@ class FeaturesTest {
                     "control",
                     "coverage",
                     "data",
+                    "files",
                     "health",
                     "imports",
                     "maintenance",

@@ -323,10 +323,15 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         switch (step) {
             case Task.Script(var call) -> {
                 if (hasSyncedFiles
-                        && List.of(Family.prim.start(), Family.prim.stop()).contains(call.name())) {
+                        && List.of(Family.prim.start(), Family.second.start())
+                                .contains(call.name())) {
                     FileSync.run(parts.home(), parts.journal()::write);
                 }
-                return parts.scripts().run(call);
+                boolean succeeded = parts.scripts().run(call);
+                if (hasSyncedFiles && call.name().equals(Family.prim.stop())) {
+                    FileSync.run(parts.home(), parts.journal()::write);
+                }
+                return succeeded;
             }
             case Task.Check _ -> replication.check();
             case Task.SaveOwnFiles _ ->

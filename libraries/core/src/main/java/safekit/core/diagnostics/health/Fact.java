@@ -103,7 +103,9 @@ public sealed interface Fact {
         public Text describe() {
             String size =
                     bytes < 10L << 20 ? Math.ceilDiv(bytes, 1024) + " KiB" : (bytes >> 20) + " MiB";
-            return Text.phrase(complete ? "behind.place" : "behind.large", path, size);
+            return complete
+                    ? Text.phrase("behind.place", path, size)
+                    : Text.phrase("behind.large", path, size);
         }
     }
 

@@ -21,6 +21,8 @@ public record SyncedFile(String own, @Nullable String stored, @Nullable Seen las
     /** The version of a file that does not exist. */
     public static final String ABSENT = "-";
 
+    public static final long MAX_BYTES = 256 << 20;
+
     /** What this node's version meant when the node last looked at it. */
     public enum Standing {
         /** It was the module's version. */
@@ -61,7 +63,7 @@ public record SyncedFile(String own, @Nullable String stored, @Nullable Seen las
         if (own.equals(stored)) {
             return Step.AGREE;
         }
-        if (is(Standing.CLAIMED) && role != Role.STANDBY && !own.equals(ABSENT)) {
+        if (hasCurrentClaim() && role != Role.STANDBY && !own.equals(ABSENT)) {
             return Step.STORE;
         }
         if (stored == null) {
@@ -83,6 +85,13 @@ public record SyncedFile(String own, @Nullable String stored, @Nullable Seen las
             }
         }
         return changedHere && !own.equals(ABSENT) ? Step.REPORT : Step.INSTALL;
+    }
+
+    /** A claim does not override what another primary has stored since. */
+    private boolean hasCurrentClaim() {
+        return last != null
+                && is(Standing.CLAIMED)
+                && last.stored().equals(Objects.requireNonNullElse(stored, ABSENT));
     }
 
     /** What to remember after a step, with the versions that it has left. */

@@ -318,6 +318,7 @@ class HealthCheckTest {
                                 new Fact.StartFile("s", "/etc/s", true),
                                 installed("p", "1"),
                                 new Fact.BrokenPackage("p", "unpacked"),
+                                new Fact.LeftBehind("/srv/a b", 7, true),
                                 new Fact.ConfigFile("s", "/etc/s", "00"),
                                 new Fact.Link("lan", "eth0", 1500),
                                 new Fact.Port("node2", "::1", 4800, ""),

@@ -26,7 +26,7 @@ class SyncedFileTest {
         }
 
         void choose(Standing standing) {
-            seen = new Seen(standing, own, SyncedFile.ABSENT);
+            seen = new Seen(standing, own, Objects.requireNonNullElse(stored, SyncedFile.ABSENT));
         }
 
         Step sync(Role role) {
@@ -74,6 +74,15 @@ class SyncedFileTest {
         other.own = SyncedFile.ABSENT;
         var _ = other.sync(Role.STANDBY);
         assertThat(other.own).isEqualTo("second");
+    }
+
+    @Test
+    void a_claim_does_not_revert_what_another_primary_has_stored_since() {
+        start();
+        other.choose(Standing.CLAIMED);
+        one.own = "second";
+        assertThat(one.sync(Role.PRIMARY)).isEqualTo(Step.STORE);
+        assertThat(other.sync(Role.NEW_PRIMARY)).isEqualTo(Step.INSTALL);
     }
 
     @Test

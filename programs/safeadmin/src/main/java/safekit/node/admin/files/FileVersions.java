@@ -20,7 +20,6 @@ import safekit.linux.file.PinnedPath;
 
 /** Computes the versions of files, and reads only those that have changed. Thread-safe. */
 final class FileVersions {
-    private static final long MAX_BYTES = 256 << 20;
 
     /** A change within the same tick of the file system's clock would go unnoticed. */
     private static final Duration SETTLED = Duration.ofSeconds(2);
@@ -56,8 +55,8 @@ final class FileVersions {
         }
         try (PinnedPath pinned = PinnedPath.open(file)) {
             var status = Files.readAttributes(pinned.path(), PosixFileAttributes.class);
-            if (!status.isRegularFile() || status.size() > MAX_BYTES) {
-                throw new IOException("it is no regular file of at most 256 MiB");
+            if (!status.isRegularFile() || status.size() > SyncedFile.MAX_BYTES) {
+                throw new IOException(file + " is no regular file of at most 256 MiB");
             }
             try (InputStream in = Files.newInputStream(pinned.path())) {
                 return "%s %s %s:%s"

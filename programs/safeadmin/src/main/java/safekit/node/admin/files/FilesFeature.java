@@ -97,6 +97,9 @@ public final class FilesFeature implements Feature {
         boolean isPrimary = isWritable(store);
         // In any other state, the store may be outdated or in the middle of a resync.
         if (!isPrimary && !isSecondary(module)) {
+            if (context.states().of(module).state() == ModuleState.SECOND) {
+                of(store).stepDown();
+            }
             return List.of();
         }
         try {
@@ -135,6 +138,7 @@ public final class FilesFeature implements Feature {
         }
         of(store)
                 .choose(
+                        store,
                         Objects.requireNonNullElse(call.find(ServiceOperations.CHOSEN), List.of()),
                         call.has(ServiceOperations.CLAIMS) ? Standing.CLAIMED : Standing.YIELDED);
         var _ = sync(module);
@@ -146,28 +150,64 @@ public final class FilesFeature implements Feature {
         for (String typed : call.get(ServiceOperations.FILES)) {
             files.add(transfer.copyable(Path.of(typed)));
         }
-        var nodes = new ArrayList<>(List.of(context.cluster().required().ownNode()));
-        if (Files.notExists(module.replicaSite())) {
-            nodes.add(copyToPeer(module, files, call));
-        }
-        if (storeOf(module.name()).isEmpty()) {
-            call.hint(
-                    "Repeat this after each change, or see \"Synced files\" in the manual's page on unreplicated data.");
-            return;
-        }
-        // The primary comes first, or the secondary would get the earlier version back.
-        boolean follows = true;
-        for (String node : isSecondary(module.name()) ? nodes.reversed() : nodes) {
-            follows &= transfer.choose(node, module.name(), files, true);
+        Path store = storeOf(module.name()).orElse(null);
+        boolean hasPeer = Files.notExists(module.replicaSite());
+        boolean follows = store != null;
+        if (store != null) {
+            follows = claim(module, store, files, hasPeer, call);
+        } else if (hasPeer) {
+            String _ = copyToPeer(module, files, false, call);
         }
         if (follows) {
             call.step("Later changes on the primary are copied automatically.");
+        } else {
+            call.hint(
+                    "Repeat this after each change, or see \"Synced files\" in the manual's page on unreplicated data.");
         }
         board.refresh();
     }
 
-    /** Returns the peer. */
-    private String copyToPeer(ModuleHome module, List<String> files, Call call)
+    /** Makes this node's versions those of the module. Returns false if the peer cannot sync. */
+    private boolean claim(
+            ModuleHome module, Path store, List<String> files, boolean hasPeer, Call call)
+            throws IOException, CommandFailed {
+        String name = module.name();
+        for (String file : files) {
+            CommandFailed.require(
+                    !SyncedFiles.isLocal(
+                            file,
+                            context.modules().requiredConfig(name).replication().localPaths()),
+                    "%s is declared local: first remove that <local> element from the module's userconfig.xml"
+                            .formatted(file));
+        }
+        boolean serves = isWritable(store);
+        boolean follows = true;
+        // The primary comes first, or the secondary would get the earlier version back.
+        if (hasPeer && !serves) {
+            follows = transfer.choose(copyToPeer(module, files, true, call), name, files, true);
+        }
+        boolean _ = transfer.choose(context.cluster().required().ownNode(), name, files, true);
+        if (hasPeer && serves) {
+            try {
+                follows =
+                        transfer.choose(copyToPeer(module, files, false, call), name, files, true);
+            } catch (CommandFailed failed) {
+                if (failed.problem().code() != Code.UNREACHABLE) {
+                    throw failed;
+                }
+                call.warnWithLabel(
+                        "the other node gets the files when it has resynced: " + failed.sentence());
+            }
+        }
+        return follows;
+    }
+
+    /**
+     * Returns the peer.
+     *
+     * @param all also those that seem equal, because the comparison ignores owners and reads little
+     */
+    private String copyToPeer(ModuleHome module, List<String> files, boolean all, Call call)
             throws IOException, CommandFailed {
         var standby = new StandbyFiles(context);
         String peer = standby.peerOf(module).orElse(null);
@@ -175,7 +215,7 @@ public final class FilesFeature implements Feature {
             throw new CommandFailed(
                     Code.CONFLICT, module.name() + " is not a mirror that has run on two nodes");
         }
-        List<String> differing = standby.differing(peer, files);
+        List<String> differing = all ? files : standby.differing(peer, files);
         if (differing.isEmpty()) {
             call.step(peer + " has the same files already.");
         }

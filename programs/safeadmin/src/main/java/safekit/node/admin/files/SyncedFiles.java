@@ -68,11 +68,17 @@ public final class SyncedFiles {
     }
 
     /** Records an administrator's decision about the present versions of these files. */
-    synchronized void choose(List<String> paths, Standing standing) throws IOException {
+    synchronized void choose(Path store, List<String> paths, Standing standing) throws IOException {
+        Map<String, String> stored = new FileStore(store, script).versions();
         Memory last = recall();
         var files = new TreeMap<>(last.files());
         for (String path : paths) {
-            files.put(path, new Seen(standing, versions.of(path), SyncedFile.ABSENT));
+            files.put(
+                    path,
+                    new Seen(
+                            standing,
+                            versions.of(path),
+                            stored.getOrDefault(path, SyncedFile.ABSENT)));
         }
         remember(new Memory(last.primary(), files));
     }
@@ -94,7 +100,7 @@ public final class SyncedFiles {
         var paths = new TreeSet<>(stored.keySet());
         paths.addAll(seen.keySet());
         var released = new TreeSet<>(paths);
-        paths.removeIf(path -> local.stream().anyMatch(each -> Paths.contains(each, path)));
+        paths.removeIf(path -> isLocal(path, local));
         released.removeAll(paths);
         seen.keySet().removeAll(released);
         if (isPrimary) {
@@ -117,6 +123,16 @@ public final class SyncedFiles {
         }
         remember(new Memory(isPrimary, seen));
         return problems;
+    }
+
+    /** Declaring everything local only silences the warnings about other files. */
+    static boolean isLocal(String path, List<String> local) {
+        return local.stream().anyMatch(each -> !each.equals("/") && Paths.contains(each, path));
+    }
+
+    /** Records that changes on this node no longer count as those of the primary. */
+    synchronized void stepDown() throws IOException {
+        remember(new Memory(false, recall().files()));
     }
 
     /** Returns the file as the step has left it. */

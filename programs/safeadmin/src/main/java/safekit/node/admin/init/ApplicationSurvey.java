@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.init.DirectoryProposal;
@@ -26,6 +28,7 @@ import safekit.core.diagnostics.problem.Text;
 import safekit.core.replication.coverage.DataFiles;
 import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.core.replication.coverage.StandbyDifferences;
+import safekit.core.replication.coverage.SyncedFile;
 import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.file.BinaryFiles;
 import safekit.node.admin.coverage.Crontabs;
@@ -43,6 +46,7 @@ import safekit.node.errd.SystemdUnit;
  */
 final class ApplicationSurvey {
     private static final int MAX_WITHHELD_REPORTED = 5;
+    private static final int MAX_SYNCED = 100;
 
     private final DaemonContext context;
     private final List<ObservedService> services;
@@ -136,6 +140,7 @@ final class ApplicationSurvey {
                                         known.keySet().stream()
                                                 .noneMatch(tree -> Paths.contains(tree, file)))
                         .toList();
+        limitSynced();
         used.withheld().stream()
                 .filter(each -> needed.contains(each) || !used.custom().contains(each))
                 .filter(
@@ -148,6 +153,24 @@ final class ApplicationSurvey {
         jobTexts.addAll(survey.jobScripts());
         if (peer != null) {
             warnOfJobTargets(peer, taken);
+        }
+    }
+
+    /** Units and settings have short paths, unlike the files of a whole tree in /usr/share. */
+    private void limitSynced() {
+        var rest = new TreeSet<>(synced);
+        synced =
+                rest.stream()
+                        .filter(each -> new File(each).length() <= SyncedFile.MAX_BYTES)
+                        .sorted(
+                                Comparator.comparing((String each) -> !each.startsWith("/etc/"))
+                                        .thenComparing(each -> Path.of(each).getNameCount()))
+                        .limit(MAX_SYNCED)
+                        .sorted()
+                        .toList();
+        synced.forEach(rest::remove);
+        if (!rest.isEmpty()) {
+            warnings.add(phrase("init.data.unsynced", rest.first(), rest.size()));
         }
     }
 

@@ -300,19 +300,8 @@ public record FirstModule(
                 requireStartable(answers, errors, call);
             }
         } catch (IOException | CommandFailed failed) {
-            new ChangeRecord(context.home().module(module))
-                    .rollBack(answers.template().values().environment(), call);
-            call.warn("The module %s is removed again, because:".formatted(module));
-            Request uninstall =
-                    call.request(
-                            ModuleOperations.UNINSTALL
-                                    .forModule(module)
-                                    .with(ModuleOperations.DISCARD, true));
-            if (delivered) {
-                removeFromOthers(nodes, module, uninstall, call);
-            }
             try {
-                String _ = own.call(uninstall);
+                remove(own, answers, nodes, delivered, call);
                 if (defers) {
                     boolean _ = deferHandover(nodes, module, true, call);
                 }
@@ -334,6 +323,24 @@ public record FirstModule(
             requireStartableOrKeep(answers, errors, call);
         }
         return errors;
+    }
+
+    private void remove(
+            NodeSession own, InitAnswers answers, List<String> nodes, boolean delivered, Call call)
+            throws IOException, CommandFailed {
+        String module = answers.text("module");
+        new ChangeRecord(context.home().module(module))
+                .rollBack(answers.template().values().environment(), call);
+        call.warn("The module %s is removed again, because:".formatted(module));
+        Request uninstall =
+                call.request(
+                        ModuleOperations.UNINSTALL
+                                .forModule(module)
+                                .with(ModuleOperations.DISCARD, true));
+        if (delivered) {
+            removeFromOthers(nodes, module, uninstall, call);
+        }
+        String _ = own.call(uninstall);
     }
 
     /** The dialog asks for the source afterwards. */
