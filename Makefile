@@ -174,7 +174,8 @@ soak: prepare-test $(BUILT)
 	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) WITH=arbiter
 	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) WITH=bucket
 	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) WITH=fencing
-	mvn -B -pl tests/sim -am test -Dtest=FarmSeedsTest,ReplicaSimulationTest -Dsurefire.failIfNoSpecifiedTests=false \
+	mvn -B -pl tests/sim -am test -Dtest=FarmSeedsTest,ReplicaSimulationTest,MoveSimulationTest \
+	    -Dsim.move.seeds=400000 -Dsurefire.failIfNoSpecifiedTests=false \
 	    -Dsim.farm.seeds=10000 -Dsim.farm.nodes=64 -Dsim.replica.seeds=200000 -Dtest.timeout='3 h'
 	mvn -B -pl libraries/core test -Dtest='RuleFuzzTest,ModulePropertyTest,XmlReaderAgainstWoodstoxTest' \
 	    -Dfuzz.rules=1000000 -Dfuzz.documents=1000000 -Dtest.compiler.level=4 -Dtest.timeout='3 h'

@@ -4242,6 +4242,17 @@ paths:
                   format: int32
                   minimum: 0
                   description: How many hourly recovery points to keep, at most 744; by default 48
+                boot-wait:
+                  type: string
+                  description: How long the pair waits after a boot to learn whether the replica was promoted; by default 120
+                drill:
+                  type: string
+                  description: 'When to run replica drill: a time such as 03:30, or five crontab fields; by default off'
+                scrub-days:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: The days between two scrubs of the store, or 0 for none; by default 7
                 expect:
                   type: string
                   description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
@@ -4385,7 +4396,7 @@ paths:
       summary: Delete the recovery points before a time, except the newest one
       x-role: Admin
       x-operation: replica prune
-      x-command: safekit replica prune -m AM --before time
+      x-command: safekit replica prune -m AM
       parameters:
       - name: module
         in: path
@@ -4407,7 +4418,7 @@ paths:
         schema:
           type: string
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
@@ -4416,8 +4427,9 @@ paths:
                 before:
                   type: string
                   description: A time in one of the forms of replica restore --at
-                  examples:
-                  - example
+                kept:
+                  type: boolean
+                  description: Delete the points that a promotion or failback has kept
                 expect:
                   type: string
                   description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
@@ -4428,11 +4440,8 @@ paths:
                     enum:
                     - data-loss
                   description: The risks that you accept; the only one is data-loss
-              required:
-              - before
               additionalProperties: false
-            example:
-              before: example
+            example: {}
       responses:
         '200':
           description: 'With wait: the job has ended'
@@ -4673,6 +4682,9 @@ paths:
                 planned:
                   type: boolean
                   description: Fail unless the primary can hand over all its data
+                skip-drill:
+                  type: boolean
+                  description: Do not test the application's start before a planned move
                 dryRun:
                   type: boolean
                   description: Check only, and change nothing
@@ -4773,6 +4785,279 @@ paths:
                       result:
                         $ref: '#/components/schemas/Done'
                 - $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /replica/promote-all:
+    post:
+      operationId: postReplicaPromoteAll
+      tags:
+      - maintenance
+      summary: Run all applications on the replica, in the order of their dependencies
+      x-role: Admin
+      x-operation: replica promote-all
+      x-command: safekit replica promote-all
+      parameters:
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                at:
+                  type: string
+                  description: Take the last recovery point up to this time, such as 14:05, "2027-01-03 14:05:30" or 20m for 20 minutes ago; by default the newest
+                planned:
+                  type: boolean
+                  description: Fail unless the primary can hand over all its data
+                skip-drill:
+                  type: boolean
+                  description: Do not test the application's start before a planned move
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Carry out the plan without being asked
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/Done'
+                - $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /replica/failback-all:
+    post:
+      operationId: postReplicaFailbackAll
+      tags:
+      - maintenance
+      summary: Move all promoted applications back, in the order of their dependencies
+      x-role: Admin
+      x-operation: replica failback-all
+      x-command: safekit replica failback-all
+      parameters:
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                to:
+                  type: string
+                  description: The node that becomes primary; by default the one with the newest data
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Carry out the plan without being asked
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/Done'
+                - $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/replica/deploy:
+    post:
+      operationId: postModuleReplicaDeploy
+      tags:
+      - maintenance
+      summary: Prepare new servers for the failback of a promoted replica
+      description: They get the module's former configuration, its directories, accounts and synced files. Nothing is started.
+      x-role: Admin
+      x-operation: replica deploy
+      x-command: safekit replica deploy NODE,NODE -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                servers:
+                  type: string
+                  description: The new servers of the pair
+                  examples:
+                  - example
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              required:
+              - servers
+              additionalProperties: false
+            example:
+              servers: example
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/replica/scrub:
+    post:
+      operationId: postModuleReplicaScrub
+      tags:
+      - maintenance
+      summary: Read the whole store of a replica, and have unreadable files sent again
+      x-role: Admin
+      x-operation: replica scrub
+      x-command: safekit replica scrub -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
         '202':
           description: The job has started
           content:
@@ -13176,6 +13461,21 @@ components:
       - operation
       - module
       - arguments
+    ReplicaOptions:
+      type: object
+      properties:
+        bootWaitSeconds:
+          type: integer
+          format: int32
+        drill:
+          type: string
+        scrubDays:
+          type: integer
+          format: int32
+      required:
+      - bootWaitSeconds
+      - drill
+      - scrubDays
     ReplicaPlan:
       type: object
       properties:
@@ -13227,6 +13527,8 @@ components:
           $ref: '#/components/schemas/ReplicaStore'
         error:
           type: string
+        options:
+          $ref: '#/components/schemas/ReplicaOptions'
       required:
       - module
     ReplicaState:
@@ -13245,6 +13547,10 @@ components:
           type: integer
           format: int32
         error:
+          type: string
+        drilled:
+          type: string
+        scrubbed:
           type: string
       required:
       - module
@@ -13265,11 +13571,29 @@ components:
           type: array
           items:
             type: string
+        kept:
+          type: array
+          items:
+            type: string
+        marks:
+          type: array
+          items:
+            $ref: '#/components/schemas/ReplicaStoreMark'
       required:
       - path
       - totalBytes
       - freeBytes
       - points
+    ReplicaStoreMark:
+      type: object
+      properties:
+        kind:
+          type: string
+        time:
+          type: string
+      required:
+      - kind
+      - time
     ResourceHistory:
       type: object
       properties:

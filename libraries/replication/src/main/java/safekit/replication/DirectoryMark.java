@@ -27,6 +27,10 @@ public record DirectoryMark(long anchor, long previous) {
     public static final byte[] NAME =
             (FuseMount.OWN_ATTRIBUTES + "anchor").getBytes(StandardCharsets.US_ASCII);
 
+    /** Another attribute, which identifies the directory that a failback has been sent to. */
+    public static final byte[] RECEIPT =
+            (FuseMount.OWN_ATTRIBUTES + "receipt").getBytes(StandardCharsets.US_ASCII);
+
     private static final int BYTES = 16;
 
     /** Stands for no anchor. Anchors are random numbers, but never this one. */
@@ -49,8 +53,13 @@ public record DirectoryMark(long anchor, long previous) {
 
     /** Reads the mark of an open directory; empty when it has none. */
     public static Optional<DirectoryMark> of(int descriptor, Path path) throws IOException {
+        return of(descriptor, path, NAME);
+    }
+
+    public static Optional<DirectoryMark> of(int descriptor, Path path, byte[] name)
+            throws IOException {
         long buffer = Scratch.mine().value();
-        int length = LowerFile.extended(descriptor, NAME, buffer, BYTES);
+        int length = LowerFile.extended(descriptor, name, buffer, BYTES);
         if (length == -Errno.ENODATA) {
             return Optional.empty();
         }
@@ -67,13 +76,17 @@ public record DirectoryMark(long anchor, long previous) {
 
     /** Writes the mark. It is on the disk when this returns. */
     public void write(int descriptor, Path path) throws IOException {
+        write(descriptor, path, NAME);
+    }
+
+    public void write(int descriptor, Path path, byte[] name) throws IOException {
         byte[] value =
                 ByteBuffer.allocate(BYTES)
                         .order(ByteOrder.LITTLE_ENDIAN)
                         .putLong(anchor)
                         .putLong(previous)
                         .array();
-        int result = set(descriptor, value);
+        int result = set(descriptor, name, value);
         if (result < 0) {
             throw new CallFailed(path + ": no anchor can be set", -result);
         }
@@ -84,11 +97,11 @@ public record DirectoryMark(long anchor, long previous) {
     }
 
     /** Sets the attribute, also when somebody made the directory immutable with chattr. */
-    private static int set(int root, byte[] value) {
-        int result = LowerFile.setExtended(root, NAME, value, 0);
+    private static int set(int root, byte[] name, byte[] value) {
+        int result = LowerFile.setExtended(root, name, value, 0);
         int flags = result == -Errno.EPERM ? FileFlags.lift(root) : 0;
         if (flags != 0) {
-            result = LowerFile.setExtended(root, NAME, value, 0);
+            result = LowerFile.setExtended(root, name, value, 0);
             int _ = FileFlags.restore(root, flags);
         }
         return result;

@@ -320,6 +320,26 @@ public final class ReplicatedDirectories implements Closeable {
         }
     }
 
+    /** Marks the directories as those that receive the failback with this number. */
+    public void writeReceipt(long number) throws IOException {
+        for (int i = 0; i < paths.size(); i++) {
+            new DirectoryMark(number, number)
+                    .write(trees.get(i).descriptor(), paths.get(i), DirectoryMark.RECEIPT);
+        }
+    }
+
+    /** The first directory that {@link #writeReceipt} has not marked with this number. */
+    public Optional<Path> withoutReceipt(long number) throws IOException {
+        for (int i = 0; i < paths.size(); i++) {
+            if (DirectoryMark.of(trees.get(i).descriptor(), paths.get(i), DirectoryMark.RECEIPT)
+                    .filter(mark -> mark.holds(number))
+                    .isEmpty()) {
+                return Optional.of(paths.get(i));
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Whether one of the directories was added to paired data and is not paired itself yet. */
     public boolean added() throws IOException {
         for (int i = 0; i < paths.size(); i++) {

@@ -42,8 +42,7 @@ final class Consent {
                         || (operation.name().equals(DrillOperations.DRILL.name())
                                 && !words.contains(ISOLATED))
                         || operation.name().equals(ReleaseOperations.RELEASE.name())
-                        || operation.name().equals(ReplicaOperations.PROMOTE.name())
-                        || operation.name().equals(ReplicaOperations.FAILBACK.name())
+                        || operation.name().matches("replica (promote|failback)(-all)?")
                         || (isRestore(operation) && words.stream().noneMatch(Consent::isTarget));
         return interrupts && !words.contains(YES) && !words.contains(DRY_RUN);
     }

@@ -84,6 +84,7 @@ class MechanismsTest {
                         "ApplicationMark",
                         "Delivery",
                         "Installation",
+                        "PointStore",
                         "Userlogs",
                         "VirtualHosts",
                         // They check something between writing and renaming.

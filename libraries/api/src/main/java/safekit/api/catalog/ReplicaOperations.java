@@ -14,6 +14,7 @@ import safekit.api.Role;
 import safekit.api.config.ArchivePiece;
 import safekit.api.drill.DrillReply;
 import safekit.api.drill.DrillReport;
+import safekit.api.monitoring.HealthFacts;
 import safekit.api.replica.ReplicaReport;
 import safekit.api.replica.ReplicaState;
 import safekit.api.replica.ReplicaStore;
@@ -24,6 +25,8 @@ public final class ReplicaOperations {
 
     /** The plan of a promotion begins with this if it loses nothing. */
     public static final String LOSSLESS_PLAN = "This is a planned move, which loses nothing.";
+
+    public static final int DRILL_SECONDS = 600;
 
     public static final Parameter<String> NODE =
             Parameter.text("node")
@@ -84,8 +87,39 @@ public final class ReplicaOperations {
     public static final Parameter<String> BEFORE =
             Parameter.text("before")
                     .asOption("--before", "time")
-                    .required()
                     .described("a time in one of the forms of replica restore --at");
+    public static final Parameter<Boolean> KEPT =
+            Parameter.flag("kept")
+                    .asOption("--kept")
+                    .described("delete the points that a promotion or failback has kept");
+    public static final Parameter<String> BOOT_WAIT =
+            Parameter.text("boot-wait")
+                    .asOption("--boot-wait", "seconds|forever")
+                    .described(
+                            "how long the pair waits after a boot to learn whether the replica was promoted; by default 120");
+    public static final Parameter<String> SCHEDULE =
+            Parameter.text("drill")
+                    .asOption("--drill", "schedule|off")
+                    .described(
+                            "when to run replica drill: a time such as 03:30, or five crontab fields; by default off");
+    public static final Parameter<Integer> SCRUB_DAYS =
+            Parameter.number("scrub-days")
+                    .asOption("--scrub-days", "nb")
+                    .described(
+                            "the days between two scrubs of the store, or 0 for none; by default 7");
+    public static final Parameter<Boolean> SKIP_DRILL =
+            Parameter.flag("skip-drill")
+                    .asOption("--skip-drill")
+                    .described("do not test the application's start before a planned move");
+    public static final Parameter<String> SERVERS =
+            Parameter.text("servers")
+                    .asWord("NODE,NODE")
+                    .required()
+                    .suggesting(Parameter.Suggestions.NODES)
+                    .described("the new servers of the pair");
+
+    /** The result of a drill stands for the replica only if no earlier point was chosen. */
+    public static final Parameter<Boolean> NEWEST = Parameter.flag("newest");
 
     /** The receiver of an export reads several archives in a row, as files from images need. */
     public static final Parameter<Boolean> FROM_IMAGES = Parameter.flag("images");
@@ -102,11 +136,12 @@ public final class ReplicaOperations {
                             "the node that becomes primary; by default the one with the newest data");
     public static final Parameter<Integer> TIMEOUT =
             DrillOperations.TIMEOUT
-                    .withDefault(600)
+                    .withDefault(DRILL_SECONDS)
                     .described(
                             "how long the application may take to start and pass its probes, from 1 to 86400");
     public static final Parameter<List<String>> OWNERS =
             Parameter.list("owner").described("uid:name for each replicated directory");
+    public static final Parameter<List<String>> NAMES = Parameter.list("name");
     public static final Parameter<String> VALUE =
             Parameter.text("value").required().described("the request, as JSON");
 
@@ -125,7 +160,10 @@ public final class ReplicaOperations {
                             MACROS,
                             COMPRESSION,
                             BANDWIDTH,
-                            KEEP_HOURS)
+                            KEEP_HOURS,
+                            BOOT_WAIT,
+                            SCHEDULE,
+                            SCRUB_DAYS)
                     .example(
                             "safekit replica add node3 -m db --address 10.2.0.126",
                             "copy db to another site")
@@ -150,7 +188,7 @@ public final class ReplicaOperations {
     public static final Operation<Done> PRUNE =
             SUBJECT.action("replica prune", Role.ADMIN)
                     .summary("delete the recovery points before a time, except the newest one")
-                    .with(MODULE, BEFORE)
+                    .with(MODULE, BEFORE, KEPT)
                     .example(
                             "safekit replica prune -m db --before 6h",
                             "make room on a full replica")
@@ -199,7 +237,14 @@ public final class ReplicaOperations {
                     .summary("run the application on the replica")
                     .description(
                             "It says how old the data is, and asks. If the primary is reachable, nothing is lost.")
-                    .with(MODULE, AT, POINT, PLANNED, Common.DRY_RUN_OPTION, ChangeOperations.YES)
+                    .with(
+                            MODULE,
+                            AT,
+                            POINT,
+                            PLANNED,
+                            SKIP_DRILL,
+                            Common.DRY_RUN_OPTION,
+                            ChangeOperations.YES)
                     .is(Trait.USES_ENVIRONMENT)
                     .example("safekit replica promote -m db", "move db to the other site")
                     .add();
@@ -213,6 +258,43 @@ public final class ReplicaOperations {
                     .example("safekit replica failback -m db", "return db to its own site")
                     .add();
 
+    public static final Operation<Done> PROMOTE_ALL =
+            SUBJECT.action("replica promote-all", Role.ADMIN)
+                    .summary(
+                            "run all applications on the replica, in the order of their dependencies")
+                    .with(AT, PLANNED, SKIP_DRILL, Common.DRY_RUN_OPTION, ChangeOperations.YES)
+                    .is(Trait.USES_ENVIRONMENT)
+                    .example("safekit replica promote-all", "move everything to the other site")
+                    .add();
+
+    public static final Operation<Done> FAILBACK_ALL =
+            SUBJECT.action("replica failback-all", Role.ADMIN)
+                    .summary(
+                            "move all promoted applications back, in the order of their dependencies")
+                    .with(RECEIVER, Common.DRY_RUN_OPTION, ChangeOperations.YES)
+                    .example("safekit replica failback-all", "return everything to its own site")
+                    .add();
+
+    public static final Operation<Done> DEPLOY =
+            SUBJECT.action("replica deploy", Role.ADMIN)
+                    .summary("prepare new servers for the failback of a promoted replica")
+                    .description(
+                            "They get the module's former configuration, its directories, accounts and synced files. Nothing is started.")
+                    .with(SERVERS, MODULE)
+                    .is(Trait.USES_ENVIRONMENT)
+                    .example(
+                            "safekit replica deploy node1,node2 -m db",
+                            "after both servers were replaced")
+                    .add();
+
+    public static final Operation<Done> SCRUB =
+            SUBJECT.action("replica scrub", Role.ADMIN)
+                    .summary(
+                            "read the whole store of a replica, and have unreadable files sent again")
+                    .with(MODULE)
+                    .example("safekit replica scrub -m db", "test the disk of the replica")
+                    .add();
+
     public static final Operation<ReplicaStore> PREPARE =
             SUBJECT.unauditedPeerAction("replica prepare", ReplicaStore.class)
                     .summary("check that this node can be the replica, and create its store")
@@ -222,7 +304,7 @@ public final class ReplicaOperations {
     public static final Operation<DrillReply> SANDBOX =
             SUBJECT.unauditedPeerAction("replica sandbox", DrillReply.class)
                     .summary("run an isolated drill on a recovery point of this node")
-                    .with(MODULE, POINT, DrillOperations.PROBE, TIMEOUT)
+                    .with(MODULE, POINT, DrillOperations.PROBE, TIMEOUT, NEWEST)
                     .add();
 
     public static final Operation<Done> DISCARD =
@@ -261,6 +343,32 @@ public final class ReplicaOperations {
             SUBJECT.unauditedPeerAction("replica receive")
                     .summary("let the promoted replica overwrite this node's data")
                     .with(MODULE, OWNERS)
+                    .add();
+
+    public static final Operation<Done> RECEIVED =
+            SUBJECT.unauditedPeerAction("replica received")
+                    .summary(
+                            "check that the module's directories are those that have received the failback")
+                    .with(MODULE)
+                    .add();
+
+    public static final Operation<Done> SERVING =
+            SUBJECT.unauditedPeerAction("replica serving")
+                    .summary("wait until the application passes its checks on this node")
+                    .with(MODULE)
+                    .add();
+
+    public static final Operation<Done> VOUCH =
+            SUBJECT.unauditedPeerAction("replica vouch")
+                    .summary(
+                            "succeed if this node has heard from the module's replica since its start")
+                    .with(MODULE)
+                    .add();
+
+    public static final Operation<HealthFacts> PACKAGES =
+            SUBJECT.peerQuery("replica packages", Role.MONITOR, HealthFacts.class)
+                    .summary("report the versions of these packages")
+                    .with(NAMES)
                     .add();
 
     private ReplicaOperations() {}

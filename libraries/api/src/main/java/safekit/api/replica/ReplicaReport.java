@@ -3,6 +3,7 @@ package safekit.api.replica;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Printer;
 import safekit.api.Result;
+import safekit.core.replication.replica.ReplicaOptions;
 import safekit.core.replication.replica.ReplicaPlan;
 
 /**
@@ -15,7 +16,8 @@ public record ReplicaReport(
         @Nullable ReplicaPlan plan,
         @Nullable ReplicaState state,
         @Nullable ReplicaStore store,
-        @Nullable String error)
+        @Nullable String error,
+        @Nullable ReplicaOptions options)
         implements Result {
     @Override
     public void print(Printer out) {
@@ -39,6 +41,21 @@ public record ReplicaReport(
                                         ? "no bandwidth limit"
                                         : "at most " + plan.megabits() + " Mbit/s"));
         out.line("History      " + plan.keepHours() + " hours");
+        if (options != null) {
+            out.line(
+                    "Boot wait    "
+                            + (options.bootWait() == null
+                                    ? "unlimited"
+                                    : options.bootWaitSeconds() + " s"));
+            out.line(
+                    "Drill        "
+                            + (options.drill().isEmpty() ? "not scheduled" : options.drill()));
+            out.line(
+                    "Scrub        "
+                            + (options.scrubDays() == 0
+                                    ? "not scheduled"
+                                    : "every " + options.scrubDays() + " days"));
+        }
         if (store == null) {
             out.errorLine("Error: " + error);
         } else {

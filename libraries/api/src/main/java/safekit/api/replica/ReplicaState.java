@@ -4,8 +4,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Printer;
 import safekit.api.Result;
+import safekit.core.replication.replica.DrillResult;
 import safekit.core.replication.replica.FeedStatus;
+import safekit.core.replication.replica.RecoveryPoint;
 import safekit.core.replication.replica.ReplicaPlan;
+import safekit.core.replication.replica.ScrubResult;
 
 /**
  * The state of a module's replica.
@@ -15,6 +18,8 @@ import safekit.core.replication.replica.ReplicaPlan;
  * @param ageSeconds of the newest recovery point that the primary knows; null if it knows none
  * @param percent the progress of a catch-up; null if unknown
  * @param error why the last attempt has failed, while the state is {@code connecting}
+ * @param drilled when its last drill has passed; null if there was none, or if it has failed
+ * @param scrubbed when its store was last scrubbed; null if never
  */
 public record ReplicaState(
         String module,
@@ -22,7 +27,9 @@ public record ReplicaState(
         String state,
         @Nullable Long ageSeconds,
         @Nullable Integer percent,
-        @Nullable String error)
+        @Nullable String error,
+        @Nullable String drilled,
+        @Nullable String scrubbed)
         implements Result {
     public static ReplicaState of(ReplicaPlan plan, FeedStatus feed, long nowMillis) {
         return new ReplicaState(
@@ -33,11 +40,27 @@ public record ReplicaState(
                 feed.percent() < 0 ? null : feed.percent(),
                 feed.phase() != FeedStatus.Phase.CONNECTING || feed.error().isEmpty()
                         ? null
-                        : feed.error());
+                        : feed.error(),
+                null,
+                null);
     }
 
     public static ReplicaState of(ReplicaPlan plan, String state) {
-        return new ReplicaState(plan.module(), plan.node(), state, null, null, null);
+        return new ReplicaState(plan.module(), plan.node(), state, null, null, null, null, null);
+    }
+
+    public ReplicaState with(@Nullable DrillResult drill, ScrubResult scrub) {
+        return new ReplicaState(
+                module,
+                node,
+                state,
+                ageSeconds,
+                percent,
+                error,
+                drill == null || !drill.failure().isEmpty()
+                        ? null
+                        : RecoveryPoint.secondOf(drill.epochMillis()),
+                scrub.epochMillis() == 0 ? null : RecoveryPoint.secondOf(scrub.epochMillis()));
     }
 
     public String sentence() {
@@ -51,7 +74,7 @@ public record ReplicaState(
                     case "idle" -> "has no primary to receive from";
                     default -> "is in an unknown state";
                 };
-        return "%s: the replica on %s %s%s.%s"
+        return "%s: the replica on %s %s%s.%s%s%s"
                 .formatted(
                         module,
                         node,
@@ -60,7 +83,9 @@ public record ReplicaState(
                         ageSeconds == null
                                 ? ""
                                 : " Its newest recovery point is %s old."
-                                        .formatted(age(ageSeconds)));
+                                        .formatted(age(ageSeconds)),
+                        drilled == null ? "" : " Drill passed %.10s.".formatted(drilled),
+                        scrubbed == null ? "" : " Scrubbed %.10s.".formatted(scrubbed));
     }
 
     public static String age(long seconds) {

@@ -1,6 +1,7 @@
 package safekit.api.replica;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import safekit.api.Printer;
 import safekit.api.Result;
 
@@ -8,14 +9,30 @@ import safekit.api.Result;
  * What a replica has stored.
  *
  * @param points the times of the recovery points, the newest first
+ * @param kept those that do not expire; null from an earlier release
+ * @param marks the latest restores and moves; null from an earlier release
  */
-public record ReplicaStore(String path, long totalBytes, long freeBytes, List<String> points)
+public record ReplicaStore(
+        String path,
+        long totalBytes,
+        long freeBytes,
+        List<String> points,
+        @Nullable List<String> kept,
+        @Nullable List<Mark> marks)
         implements Result {
+    /**
+     * @param kind {@code restore}, {@code promotion} or {@code failback}
+     */
+    public record Mark(String kind, String time) {}
+
     @Override
     public void print(Printer out) {
         out.line(
                 "Store        %s, %d of %d MiB free"
                         .formatted(path, freeBytes >> 20, totalBytes >> 20));
+        if (kept != null && !kept.isEmpty()) {
+            out.line("Kept         " + String.join(", ", kept));
+        }
         out.line("");
         out.line(points.isEmpty() ? "There is no recovery point yet." : "Recovery points, in UTC:");
         points.forEach(out::line);

@@ -95,6 +95,17 @@ public record SharedState(
         return new SharedState(lineage, established, founder, startedMillis, changed);
     }
 
+    /** Adopts an entry that has got its version elsewhere or earlier, unless a later one exists. */
+    public SharedState with(String key, Entry entry) {
+        Entry present = entries.get(key);
+        if (present != null && present.version() >= entry.version()) {
+            return this;
+        }
+        var changed = new TreeMap<>(entries);
+        changed.put(key, entry);
+        return new SharedState(lineage, established, founder, startedMillis, changed);
+    }
+
     /** The same entries as a new lineage that belongs to no cluster. */
     public SharedState forked(String newLineage) {
         return new SharedState(newLineage, false, NO_FOUNDER, 0, entries);

@@ -111,6 +111,7 @@ public record ModuleHome(Home home, String name) {
 
     /**
      * This file proves that the other site has everything that the stopped application has written.
+     * It has the time of that recovery point.
      */
     public Path flushed() {
         return userVar().resolve("replica.flushed");

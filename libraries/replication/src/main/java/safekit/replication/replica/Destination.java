@@ -40,4 +40,12 @@ public interface Destination {
 
     /** Called every second, on another thread. A failure ends the session. */
     default void requireSpace() throws IOException {}
+
+    /** The most that the name and value of an extended attribute may have together. */
+    default int maxAttributeBytes() {
+        return Integer.MAX_VALUE;
+    }
+
+    /** Called for each larger attribute, which is left out. */
+    default void skipped(String path, String attribute) throws IOException {}
 }

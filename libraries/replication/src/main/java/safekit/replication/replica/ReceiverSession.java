@@ -94,7 +94,7 @@ final class ReceiverSession implements Link.Listener {
             var applier =
                     new Secondary(
                             new UnlockedTree(
-                                    tree,
+                                    new SmallAttributes(tree, destination, messages),
                                     (file, flags) -> report.warn(messages.locked(file, flags))),
                             messages,
                             true,

@@ -109,6 +109,10 @@ public record FailureMessages(TreeAccess tree, IntFunction<String> directories) 
         return root + relativePath(file) + failed.nameSuffix();
     }
 
+    public String path(FileId file) {
+        return directories.apply(HandleTree.directory(file)) + relativePath(file);
+    }
+
     private String relativePath(FileId file) {
         try {
             Optional<Path> path = tree.path(file);

@@ -92,8 +92,11 @@ final class Features {
                         context.client(), board, store, status::lastKnown, web::consoleUrl));
         var arbiter = daemon.add(new ArbiterFeature(context, board, store));
         var restore = daemon.add(new RestoreFeature(context, board, records, store)).restore();
-        daemon.add(new BackupFeature(restore, board, store));
-        var replica = daemon.add(new ReplicaFeature(context, board, store, restore, status));
+        var replica =
+                daemon.add(
+                        new ReplicaFeature(context, board, store, restore, status, files, boots));
+        daemon.add(new BackupFeature(restore, board, store, replica.promotedCopies()));
+        health.addRisks(replica::risks);
         metrics.add(replica.metrics());
         daemon.add(new InitFeature(context, cluster, arbiter.changes(), config.changes(), imports));
         daemon.add(new SupportFeature(home));

@@ -18,6 +18,11 @@ public record IdCorrections(List<String> arguments, Text accounts, boolean fatal
         return new OwnerChecks(reference, other).conflicts();
     }
 
+    /** Includes the missing accounts. */
+    public static IdCorrections all(NodeFacts reference, NodeFacts other) {
+        return new OwnerChecks(reference, other).differences();
+    }
+
     public String command() {
         return arguments.stream()
                 .map(CommandText::shellWord)

@@ -73,11 +73,10 @@ record OwnerChecks(NodeFacts reference, NodeFacts standby) {
     }
 
     private void reportMismatch(CheckLog log) {
-        List<Account> differing = relevantAccounts().stream().filter(this::differs).toList();
-        if (differing.isEmpty()) {
+        IdCorrections corrections = differences();
+        if (corrections.arguments().isEmpty()) {
             return;
         }
-        IdCorrections corrections = corrections(differing);
         boolean fatal = corrections.fatal();
         Problem problem =
                 ProblemCode.OWNERS_DIFFER
@@ -98,6 +97,10 @@ record OwnerChecks(NodeFacts reference, NodeFacts standby) {
                                                 || standby.account(each.kind(), each.id())
                                                         .isPresent())
                         .toList());
+    }
+
+    IdCorrections differences() {
+        return corrections(relevantAccounts().stream().filter(this::differs).toList());
     }
 
     private IdCorrections corrections(List<Account> differing) {

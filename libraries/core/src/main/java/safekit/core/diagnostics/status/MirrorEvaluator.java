@@ -243,6 +243,15 @@ final class MirrorEvaluator {
         if (replicated && isNew()) {
             return first();
         }
+        List<String> old = view.nodes(each -> each.copy() == Copy.OLD);
+        if (old.size() == 1 && view.nodes(each -> each.copy() == Copy.MIXED).size() == 1) {
+            // As when a node has stepped down for a peer that has then given up its data.
+            String node = old.getFirst();
+            return ProblemCode.WAITING
+                    .on(node)
+                    .with("reason", phrase("wait.onlyComplete"))
+                    .fixedBy(view.fix(node, "stop"), view.fix(node, "prim"));
+        }
         if (newest.size() == 1 && view.condition(newest.getFirst()).is(ModuleState.STOP)) {
             return stopped(newest)
                     .on(newest.getFirst())

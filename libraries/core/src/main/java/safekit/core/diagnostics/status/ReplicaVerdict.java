@@ -3,9 +3,10 @@ package safekit.core.diagnostics.status;
 import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import safekit.core.diagnostics.problem.Fix;
@@ -15,6 +16,7 @@ import safekit.core.diagnostics.problem.Severity;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.replication.replica.FeedStatus;
 import safekit.core.replication.replica.Promotion;
+import safekit.core.replication.replica.RecoveryPoint;
 import safekit.core.replication.replica.ReplicaPlan;
 
 /**
@@ -33,7 +35,7 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
      */
     private static final Pattern SITE_PROBLEMS =
             Pattern.compile(
-                    "(APPLICATION|IMAGE|MAINTENANCE|BYPASS)\\w*|START_BLOCKED|MODULE_NOT_RESPONDING|RECENT_RESTARTS|REPAIR");
+                    "(APPLICATION|IMAGE|MAINTENANCE|BYPASS)\\w*|CHANGING_STATE|FILE_NOT_SYNCED|START_BLOCKED|MODULE_NOT_RESPONDING|RECENT_RESTARTS|REPAIR");
 
     /**
      * @param servingSinceMillis when this node began to feed the replica
@@ -50,7 +52,7 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
                         .problem()
                         .in(plan.module())
                         .about(plan.node())
-                        .with("time", Instant.ofEpochSecond(since / 1000).toString())
+                        .with("time", RecoveryPoint.secondOf(since))
                         .with("reason", reason(feed))
                         .fixedBy("safekit replica list -m " + plan.module()));
     }
@@ -67,22 +69,75 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
         };
     }
 
-    void correct(String self, List<Verdict.Line> lines, List<Problem> problems) {
+    /**
+     * @param limit null without a limit
+     */
+    public static Problem bootWait(ReplicaPlan plan, @Nullable Duration limit) {
+        return ProblemCode.WAITING_FOR_REPLICA
+                .here()
+                .in(plan.module())
+                .about(plan.node())
+                .with(
+                        "outlook",
+                        limit == null
+                                ? phrase("replica.wait.unlimited")
+                                : phrase("replica.wait.limited", limit.toSeconds()))
+                .fixedBy(Fix.run("safekit start -m " + plan.module()).when("when.notPromoted"));
+    }
+
+    /**
+     * @param all the replicas of the cluster
+     */
+    void correct(
+            String self,
+            List<ReplicaVerdict> all,
+            List<Verdict.Line> lines,
+            List<Problem> problems) {
         problems.removeIf(each -> each.code() == ProblemCode.NO_MODULE && self.equals(plan.node()));
         if (promotion != null) {
-            correctMoved(promotion, lines, problems);
+            correctMoved(
+                    promotion,
+                    all.stream()
+                                    .filter(
+                                            each ->
+                                                    each.promotion() != null
+                                                            && each.plan()
+                                                                    .node()
+                                                                    .equals(plan.node()))
+                                    .count()
+                            > 1,
+                    lines,
+                    problems);
             return;
         }
         // It exists only during a drill or the beginning of a promotion.
         lines.removeIf(line -> line.module().equals(plan.siteModule()));
         problems.removeIf(each -> each.module().equals(plan.siteModule()));
+        if (has(problems, plan.module(), ProblemCode.WAITING_FOR_REPLICA::equals)) {
+            problems.removeIf(
+                    each ->
+                            each.module().equals(plan.module())
+                                    && each.code().name().matches("(MIRROR_)?STOPPED"));
+        }
         if (self.equals(plan.node())
                 && lines.stream().noneMatch(line -> line.module().equals(plan.module()))) {
+            Fix one = fix("promote");
             problems.add(
-                    ProblemCode.REPLICA_WITHOUT_PAIR
-                            .on(self)
-                            .in(plan.module())
-                            .fixedBy(fix("promote").when("when.siteLost")));
+                    plan.problem(ProblemCode.REPLICA_WITHOUT_PAIR)
+                            .fixedBy(
+                                    all.stream()
+                                                            .filter(
+                                                                    each ->
+                                                                            each.plan()
+                                                                                    .node()
+                                                                                    .equals(self))
+                                                            .count()
+                                                    == 1
+                                            ? List.of(one.when("when.siteLost"))
+                                            : List.of(
+                                                    Fix.on(self, "safekit replica promote-all")
+                                                            .when("when.siteLost"),
+                                                    one.when("when.oneModule"))));
         }
         boolean isMissed =
                 lines.stream().anyMatch(line -> !line.known())
@@ -101,8 +156,19 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
         }
     }
 
-    private void correctMoved(Promotion moved, List<Verdict.Line> lines, List<Problem> problems) {
+    private void correctMoved(
+            Promotion moved, boolean hasCompany, List<Verdict.Line> lines, List<Problem> problems) {
         String active = moved.returned() ? plan.module() : plan.siteModule();
+        boolean isMoving = has(problems, plan.module(), ProblemCode.REPLICA_MOVING::equals);
+        boolean isStarting =
+                has(
+                        problems,
+                        active,
+                        Set.of(
+                                        ProblemCode.CHANGING_STATE,
+                                        ProblemCode.APPLICATION_STARTING,
+                                        ProblemCode.START_SCRIPT_WAITING)
+                                ::contains);
         problems.removeIf(
                 each ->
                         List.of(plan.module(), plan.siteModule()).contains(each.module())
@@ -130,27 +196,50 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
         boolean isDown =
                 lines.stream()
                         .anyMatch(line -> line.module().equals(active) && line.serving().isEmpty());
-        if (isDown || moved.returned()) {
+        if (isMoving) {
+            return;
+        }
+        if ((isDown && !isStarting) || moved.returned()) {
+            Fix onward = fix(moved.returned() ? "failback" : "promote");
+            List<Fix> both =
+                    moved.returned()
+                            ? List.of(
+                                    onward,
+                                    Fix.on(moved.owner(), "safekit stop -m " + plan.module())
+                                            .when("when.wayBack"),
+                                    fix("promote"))
+                            : List.of(onward, fix("failback").when("when.wayBack"));
             problems.add(
                     ProblemCode.REPLICA_MOVE_INTERRUPTED
                             .problem()
                             .in(plan.module())
                             .about(moved.owner())
                             .with(isDown ? Severity.CRITICAL : Severity.WARNING)
-                            .fixedBy(fix(moved.returned() ? "failback" : "promote")));
+                            .fixedBy(isDown ? both : List.of(onward)));
         } else {
             problems.add(
                     ProblemCode.REPLICA_PROMOTED
                             .on(plan.node())
                             .in(plan.module())
                             .about(active)
-                            .fixedBy(fix("failback").when("when.pairBack")));
+                            .fixedBy(
+                                    (hasCompany
+                                                    ? Fix.on(
+                                                            plan.node(),
+                                                            "safekit replica failback-all")
+                                                    : fix("failback"))
+                                            .when("when.pairBack")));
         }
+    }
+
+    private static boolean has(List<Problem> problems, String module, Predicate<ProblemCode> kind) {
+        return problems.stream()
+                .anyMatch(each -> each.module().equals(module) && kind.test(each.code()));
     }
 
     private static boolean isRelevant(Problem problem, String activeModule) {
         ProblemCode code = problem.code();
-        return code == ProblemCode.REPLICA_FAILS
+        return code.name().matches("REPLICA_(FAILS|MOVING|DAMAGED|STORE_FULL)|BACKUP_.*")
                 || code == ProblemCode.QUARANTINE
                 || (problem.module().equals(activeModule)
                         && (code.is(ProblemCode.Trait.CAUSE)

@@ -107,7 +107,7 @@ public final class StatusEvaluator {
         evaluator.modules();
         evaluator.problems.addAll(others);
         evaluator.problems = new ArrayList<>(FullVolumes.annotate(evaluator.problems));
-        replicas.forEach(each -> each.correct(self, evaluator.lines, evaluator.problems));
+        replicas.forEach(each -> each.correct(self, replicas, evaluator.lines, evaluator.problems));
         return Verdict.of(self, evaluator.members, evaluator.lines, evaluator.problems);
     }
 

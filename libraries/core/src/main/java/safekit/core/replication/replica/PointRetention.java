@@ -53,7 +53,7 @@ public final class PointRetention {
                         Duration.ofHours(1),
                         space == Space.AMPLE ? hours : Math.ceilDiv(hours, 2),
                         points));
-        return points.stream().filter(each -> !kept.contains(each)).toList();
+        return points.stream().filter(each -> !kept.contains(each) && !each.isKept()).toList();
     }
 
     /**

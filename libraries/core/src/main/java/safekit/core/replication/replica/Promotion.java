@@ -20,6 +20,14 @@ public record Promotion(
         return returned ? receiver : plan.node();
     }
 
+    public Promotion at(String time) {
+        return new Promotion(plan, epochMillis, time, lossless, receiver, returned);
+    }
+
+    public Promotion masked() {
+        return new Promotion(plan.masked(), epochMillis, point, lossless, receiver, returned);
+    }
+
     public Promotion returningTo(String node) {
         return new Promotion(plan, epochMillis, point, lossless, node, false);
     }

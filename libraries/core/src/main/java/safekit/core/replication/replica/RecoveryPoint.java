@@ -23,6 +23,13 @@ public record RecoveryPoint(long number, long epochMillis, long id) {
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
 
+    /** The id of a point that only an administrator deletes. The pair never knows such a point. */
+    public static final long KEPT = ReplicaLog.NONE;
+
+    public boolean isKept() {
+        return id == KEPT;
+    }
+
     public String directoryName() {
         return number + "-" + epochMillis + "-" + HexFormat.of().toHexDigits(id);
     }
@@ -41,6 +48,10 @@ public record RecoveryPoint(long number, long epochMillis, long id) {
     /** In ISO 8601. Administrators identify a point by it. */
     public String time() {
         return timeOf(epochMillis);
+    }
+
+    public static String secondOf(long epochMillis) {
+        return Instant.ofEpochSecond(epochMillis / 1000).toString();
     }
 
     public static String timeOf(long epochMillis) {

@@ -2,6 +2,8 @@ package safekit.core.replication.replica;
 
 import java.util.List;
 import safekit.core.config.module.network.ModulePorts;
+import safekit.core.diagnostics.problem.Problem;
+import safekit.core.diagnostics.problem.ProblemCode;
 
 /**
  * The settings of a module's replica, which all nodes store.
@@ -53,6 +55,11 @@ public record ReplicaPlan(
                 keepHours,
                 addresses,
                 names);
+    }
+
+    /** A problem of the replica's node. */
+    public Problem problem(ProblemCode code) {
+        return code.on(node).in(module);
     }
 
     public ReplicaPlan in(String other) {

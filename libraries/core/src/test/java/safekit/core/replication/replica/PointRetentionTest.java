@@ -16,7 +16,7 @@ class PointRetentionTest {
 
     private void receive(long millis, Space space) {
         for (long end = now + millis; now < end; now += 5000) {
-            points.addFirst(new RecoveryPoint(++count, now, now));
+            points.addFirst(new RecoveryPoint(++count, now, count));
             if (now % 60_000 == 0) {
                 points.removeAll(PointRetention.expired(points, 48, space));
             }

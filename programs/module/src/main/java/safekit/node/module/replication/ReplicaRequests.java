@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.core.replication.replica.FeedStatus;
 import safekit.core.replication.replica.PointRetention;
+import safekit.core.replication.replica.RecoveryPoint;
 import safekit.linux.file.DurableFile;
 import safekit.linux.process.ProcessIdentity;
 import safekit.node.home.ModuleHome;
@@ -86,7 +87,7 @@ final class ReplicaRequests {
                 && requester.isAlive()
                 && feed.status().phase() != FeedStatus.Phase.IDLE
                 && feed.flush(FLUSH_TIMEOUT)) {
-            DurableFile.write(home.flushed(), "");
+            DurableFile.write(home.flushed(), RecoveryPoint.timeOf(feed.status().pointMillis()));
         }
         flushRequester = null;
         feed.setServing(false);

@@ -30,10 +30,10 @@ import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.admin.restore.Mirrors;
+import safekit.node.admin.restore.PromotedCopies;
 import safekit.node.admin.restore.Restore;
 import safekit.node.bucket.Bucket;
 import safekit.node.bucket.BucketAccess;
-import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
 
 /** Registers the backup commands, and handles those about the settings. */
@@ -49,12 +49,15 @@ public final class BackupFeature implements Feature {
     private final BackupStore store;
     private final ScheduledBackups scheduled;
     private final Restore restores;
+    private final PromotedCopies promoted;
 
-    public BackupFeature(Restore restores, ProblemBoard board, SharedEntries entries) {
+    public BackupFeature(
+            Restore restores, ProblemBoard board, SharedEntries entries, PromotedCopies promoted) {
+        this.promoted = promoted;
         this.board = board;
         mirrors = restores.mirrors();
         store = new BackupStore(entries);
-        scheduled = new ScheduledBackups(mirrors, store);
+        scheduled = new ScheduledBackups(mirrors, store, promoted);
 
         this.restores = restores;
     }
@@ -62,7 +65,7 @@ public final class BackupFeature implements Feature {
     @Override
     public void register(Handlers handlers) {
         var freeze = new FreezeHandlers(mirrors);
-        var restore = new RestoreHandlers(restores, store);
+        var restore = new RestoreHandlers(restores, store, promoted);
         handlers.add(BackupOperations.BEGIN, freeze::begin);
         handlers.addAction(BackupOperations.END, freeze::end);
         handlers.addAction(BackupOperations.SET, this::set);
@@ -81,8 +84,9 @@ public final class BackupFeature implements Feature {
 
     private synchronized void set(Call call) throws IOException, CommandFailed {
         String module = call.module();
+        var local = LocalModule.of(module, mirrors, promoted);
         require(
-                mirrors.replication(module).async() == Rfs.Acknowledgement.SECOND,
+                mirrors.replication(local.home().name()).async() == Rfs.Acknowledgement.SECOND,
                 "backups need async=\"second\" in <rfs>, because they delay the writes to the secondary's files");
         BackupStore.Settings before = store.find(module);
         BackupStore.Settings next = changed(before != null ? before : NO_SETTINGS, call);
@@ -95,8 +99,7 @@ public final class BackupFeature implements Feature {
                             .formatted(repository, other));
         }
         requireBucket(next);
-        boolean isNew =
-                new Restic(mirrors.home(module), next, store.progress(module), call).openOrCreate();
+        boolean isNew = local.restic(next, store.progress(module), call).openOrCreate();
         boolean isOther = before == null || !before.plan().repository().equals(repository);
         require(
                 isNew
@@ -121,7 +124,7 @@ public final class BackupFeature implements Feature {
             store.record(module, store.repositoryState(module).withVerifiedDay(0));
         }
         store.put(module, next);
-        announce(module, next.plan(), call);
+        announce(local, next.plan(), call);
     }
 
     private Comparison compare(Call call) throws IOException, CommandFailed {
@@ -134,10 +137,13 @@ public final class BackupFeature implements Feature {
                 Set.of("password", "access.accessKey", "access.secretKey"));
     }
 
-    private void announce(String module, BackupPlan plan, Call call) throws IOException {
+    private void announce(LocalModule local, BackupPlan plan, Call call) throws IOException {
+        String module = local.name();
         store.entries().distribute(call);
         try {
-            String _ = mirrors.askPeer(BackupOperations.LIST, call);
+            if (!local.isPromoted()) {
+                String _ = mirrors.askPeer(BackupOperations.LIST, call);
+            }
         } catch (CommandFailed failed) {
             call.warnWithLabel("the other node cannot use the repository: " + failed.sentence());
         }
@@ -222,8 +228,8 @@ public final class BackupFeature implements Feature {
     }
 
     private BackupList list(Call call) throws IOException, CommandFailed {
-        ModuleHome home = mirrors.home(call.module());
-        String module = home.name();
+        var local = LocalModule.of(call.module(), mirrors, promoted);
+        String module = local.name();
         BackupStore.Settings settings = store.find(module);
         if (settings == null) {
             return new BackupList(module, null, null, null, List.of(), null);
@@ -232,7 +238,7 @@ public final class BackupFeature implements Feature {
         String error = null;
         try {
             Restic.Listing listing =
-                    new Restic(home, settings, store.progress(module), call).list(LIST_TIMEOUT);
+                    local.restic(settings, store.progress(module), call).list(LIST_TIMEOUT);
             backups = listing.backups().stream().map(Snapshot::describe).toList();
             if (!listing.unreadable().isEmpty()) {
                 error = "the list lacks backups that cannot be read: " + listing.unreadable();

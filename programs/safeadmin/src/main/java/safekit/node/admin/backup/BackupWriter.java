@@ -30,13 +30,54 @@ record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan) {
     /** Backs up the frozen directories and the configuration. */
     Snapshot backUp(String node, List<String> directories, DataSize size)
             throws IOException, CommandFailed {
-        packConfiguration();
+        History.packActive(module, configurationDirectory().resolve(module.name() + ".safe"));
+        String safekit = module.home().safe().resolve("safekit").toString();
+        return backUp(
+                node,
+                restic.programs(),
+                List.of(
+                        safekit,
+                        "backup",
+                        "run",
+                        "-m",
+                        module.name(),
+                        "--spool",
+                        "" + plan.spoolMib(),
+                        "-t",
+                        "" + plan.seconds(),
+                        "--"),
+                directories,
+                size);
+    }
+
+    /** Backs up the snapshot of a promoted replica, which has the pair's configuration. */
+    Snapshot backUp(String node, Path tree, List<String> directories, DataSize size)
+            throws IOException, CommandFailed {
+        var _ = configurationDirectory(); // For a receipt.
+        var inTree =
+                new Programs(tree, restic.programs().environment(), restic.programs().reporter());
+        return backUp(
+                node,
+                inTree,
+                List.of(),
+                directories.stream().map(each -> "." + each).toList(),
+                size);
+    }
+
+    private Snapshot backUp(
+            String node,
+            Programs programs,
+            List<String> wrapper,
+            List<String> directories,
+            DataSize size)
+            throws IOException, CommandFailed {
+        Files.copy(
+                module.home().cluster().resolve("cluster.xml"),
+                programs.directory().resolve(CONFIGURATION).resolve("cluster.xml"));
         removeStaleLocks();
         Restic.Listing earlier = restic.list(Restic.SHORT);
         String run = Snapshot.RUN + UUID.randomUUID();
-        String safekit = module.home().safe().resolve("safekit").toString();
-        var command = new ArrayList<>(List.of(safekit, "backup", "run", "-m", module.name()));
-        command.addAll(List.of("--spool", "" + plan.spoolMib(), "-t", "" + plan.seconds(), "--"));
+        var command = new ArrayList<>(wrapper);
         command.addAll(List.of("nice", "restic", "backup", "--quiet", host()));
         command.add(parent(node, earlier));
         command.add("--tag=" + String.join(",", Snapshot.INCOMPLETE, Snapshot.NODE + node, run));
@@ -45,7 +86,7 @@ record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan) {
         command.add(CONFIGURATION);
         command.addAll(directories);
         try {
-            restic.programs().run("restic backup", Programs.UNLIMITED, command);
+            programs.run("restic backup", Programs.UNLIMITED, command);
         } catch (CommandFailed failed) {
             try {
                 // For the other node, this one's lock would become stale only after 30 minutes.
@@ -64,14 +105,10 @@ record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan) {
         throw new CommandFailed(Code.FAILED, "the new backup is missing from the repository");
     }
 
-    private void packConfiguration() throws IOException {
+    private Path configurationDirectory() throws IOException {
         Path configuration = restic.programs().directory().resolve(CONFIGURATION);
         FileTree.delete(configuration);
-        FileTree.createPrivateDirectory(configuration);
-        History.packActive(module, configuration.resolve(module.name() + ".safe"));
-        Files.copy(
-                module.home().cluster().resolve("cluster.xml"),
-                configuration.resolve("cluster.xml"));
+        return FileTree.createPrivateDirectory(configuration);
     }
 
     /**
@@ -182,7 +219,7 @@ record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan) {
     }
 
     private String host() {
-        return "--host=" + module.name();
+        return "--host=" + restic.name();
     }
 
     private Duration longTimeout() {

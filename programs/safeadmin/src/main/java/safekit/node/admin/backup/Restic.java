@@ -42,6 +42,7 @@ import safekit.node.local.Reporter;
 final class Restic {
     static final Duration SHORT = Duration.ofMinutes(2);
 
+    private final String name;
     private final ModuleHome module;
     private final BackupPlan plan;
     private final Programs programs;
@@ -62,7 +63,11 @@ final class Restic {
         }
     }
 
+    /**
+     * @param module has the cache; on a promoted replica, it has another name
+     */
     Restic(
+            String name,
             ModuleHome module,
             BackupStore.Settings settings,
             BackupProgress progress,
@@ -73,6 +78,7 @@ final class Restic {
             throw new CommandFailed(Code.UNSUPPORTED, "restic is not installed")
                     .advise("install the package restic on both nodes");
         }
+        this.name = name;
         this.module = module;
         this.progress = progress;
         plan = settings.plan();
@@ -121,8 +127,7 @@ final class Restic {
     }
 
     Listing list(Duration timeout) throws IOException, CommandFailed {
-        Programs.Output output =
-                run(timeout, "snapshots", "--json", "--no-lock", "--host", module.name());
+        Programs.Output output = run(timeout, "snapshots", "--json", "--no-lock", "--host", name);
         List<Snapshot> all =
                 Objects.requireNonNullElse(
                         Json.read(Snapshots.class, "{\"all\":" + output.text() + "}").all(),
@@ -149,9 +154,8 @@ final class Restic {
         if (found.isEmpty()) {
             throw new CommandFailed(
                             Code.NOT_FOUND,
-                            "%s has no backup '%s' of %s"
-                                    .formatted(plan.repository(), id, module.name()))
-                    .advise("%s shows the backups", "safekit backup list -m " + module.name());
+                            "%s has no backup '%s' of %s".formatted(plan.repository(), id, name))
+                    .advise("%s shows the backups", "safekit backup list -m " + name);
         }
         if (latest && !listing.unreadable().isEmpty()) {
             BackupList.Backup newest = found.get().describe();
@@ -268,6 +272,10 @@ final class Restic {
         return Json.readObject(json).get("total_size") instanceof Number size
                 ? size.longValue()
                 : 0;
+    }
+
+    String name() {
+        return name;
     }
 
     Programs programs() {

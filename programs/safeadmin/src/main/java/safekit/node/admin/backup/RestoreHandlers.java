@@ -18,6 +18,7 @@ import safekit.linux.mount.MountCalls;
 import safekit.linux.mount.MountOptions;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.restore.Programs;
+import safekit.node.admin.restore.PromotedCopies;
 import safekit.node.admin.restore.Restore;
 import safekit.node.admin.restore.RestoreFiles;
 import safekit.node.admin.restore.RestoreSource;
@@ -25,7 +26,7 @@ import safekit.node.admin.restore.SingleFiles;
 import safekit.node.admin.restore.WorkDirectory;
 
 /** {@code backup restore} and {@code backup drill}. */
-record RestoreHandlers(Restore restores, BackupStore store) {
+record RestoreHandlers(Restore restores, BackupStore store, PromotedCopies promoted) {
     private record Backup(Restic restic, Snapshot snapshot, @Nullable FileSelection only)
             implements RestoreSource {
         @Override
@@ -54,17 +55,19 @@ record RestoreHandlers(Restore restores, BackupStore store) {
     }
 
     private RestoreSource find(Call call) throws IOException, CommandFailed {
+        var local = LocalModule.of(call.module(), restores.mirrors(), promoted);
+        CommandFailed.require(
+                !local.isPromoted()
+                        || (call.operation().equals(BackupOperations.RESTORE)
+                                && call.has(BackupOperations.TARGET)),
+                "a promoted replica restores a backup only into a directory, with backup restore --to");
         var restic =
-                new Restic(
-                        restores.mirrors().home(call.module()),
-                        store.required(call.module()),
-                        store.progress(call.module()),
-                        call);
+                local.restic(store.required(call.module()), store.progress(call.module()), call);
         Snapshot snapshot = restic.find(call.get(BackupOperations.BACKUP).strip());
         if (call.operation().equals(BackupOperations.DRILL) || !call.has(BackupOperations.ONLY)) {
             return new Backup(restic, snapshot, null);
         }
-        ModuleConfig config = restores.mirrors().context().modules().active(call.module());
+        ModuleConfig config = restores.mirrors().context().modules().active(local.home().name());
         return new Backup(
                 restic,
                 snapshot,

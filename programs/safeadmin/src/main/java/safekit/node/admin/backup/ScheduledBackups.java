@@ -6,14 +6,12 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.BackupOperations;
 import safekit.core.base.DisplayState;
@@ -24,20 +22,18 @@ import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
 import safekit.core.replication.backup.DataSize;
 import safekit.core.replication.backup.RepositoryState;
-import safekit.linux.concurrent.Deadline;
-import safekit.linux.concurrent.Threads;
-import safekit.node.admin.platform.link.NodeClient;
-import safekit.node.admin.platform.link.NodeSession;
+import safekit.node.admin.platform.link.JobLauncher;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.restore.Mirrors;
+import safekit.node.admin.restore.PromotedCopies;
 import safekit.node.admin.restore.RestoreFiles;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
 
 /**
- * Takes the backups that are due while this node is the secondary, and reports their problems while
- * it runs the application. Thread-safe.
+ * Takes the backups that are due while this node is the secondary or a promoted replica, and
+ * reports their problems while it runs the application. Thread-safe.
  */
 final class ScheduledBackups implements ProblemBoard.Source {
     private static final System.Logger LOG = System.getLogger(ScheduledBackups.class.getName());
@@ -51,12 +47,14 @@ final class ScheduledBackups implements ProblemBoard.Source {
     /** Guarded by this. */
     private final Set<String> running = new HashSet<>();
 
-    /** Used by the board's thread. */
-    private final Map<String, Deadline> nextLaunch = new HashMap<>();
+    private final PromotedCopies promoted;
+    private final JobLauncher jobs;
 
-    ScheduledBackups(Mirrors mirrors, BackupStore store) {
+    ScheduledBackups(Mirrors mirrors, BackupStore store, PromotedCopies promoted) {
         this.mirrors = mirrors;
         this.store = store;
+        this.promoted = promoted;
+        jobs = new JobLauncher(mirrors.context().client());
     }
 
     @Override
@@ -70,17 +68,30 @@ final class ScheduledBackups implements ProblemBoard.Source {
             }
             boolean idle = isIdle(module, cluster.ownNode());
             BackupProgress progress = store.progress(module);
-            DisplayState state = mirrors.state(module);
+            ModuleHome site = promoted.siteOf(module);
+            DisplayState state = mirrors.state(site == null ? module : site.name());
             ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
             if (state.state().serves()) {
                 problems.addAll(
                         progress.problems(
-                                module, settings.plan(), state.state() == ModuleState.ALONE, now));
+                                module,
+                                settings.plan(),
+                                site == null && state.state() == ModuleState.ALONE,
+                                now));
                 problems.addAll(store.repositoryState(module).problems(module, settings.plan()));
-            } else if (idle
-                    && Mirrors.isSecondary(state)
+            }
+            if (idle
+                    && (site == null ? Mirrors.isSecondary(state) : state.isReady())
                     && progress.shouldBegin(settings.plan(), now)) {
-                launch(module);
+                jobs.launch(
+                        BackupOperations.NOW.forModule(module),
+                        MIN_INTERVAL,
+                        reason ->
+                                LOG.log(
+                                        System.Logger.Level.WARNING,
+                                        "backup of {0}: {1}",
+                                        module,
+                                        reason));
             }
         }
         return problems;
@@ -100,33 +111,18 @@ final class ScheduledBackups implements ProblemBoard.Source {
         return true;
     }
 
-    /** As a job, so that it appears in the command log and can be cancelled. */
-    private void launch(String module) {
-        Deadline next = nextLaunch.get(module);
-        if (next == null || next.hasPassed()) {
-            nextLaunch.put(module, Deadline.after(MIN_INTERVAL));
-            Threads.start("backup of " + module, () -> runJob(module));
-        }
-    }
-
-    private void runJob(String module) {
-        var backup = BackupOperations.NOW.forModule(module);
-        try (NodeSession session = mirrors.context().client().local(NodeClient.ROOT)) {
-            session.call(NodeClient.request(backup.with(Common.USER, "safekit:schedule")));
-        } catch (IOException | CommandFailed e) {
-            LOG.log(System.Logger.Level.WARNING, "backup of {0}: {1}", module, e.getMessage());
-        }
-    }
-
     void now(Call call) throws IOException, CommandFailed {
-        String module = mirrors.home(call.module()).name();
+        var local = LocalModule.of(call.module(), mirrors, promoted);
+        String module = local.name();
         BackupStore.Settings settings = store.required(module);
         if (mirrors.state(module).state() == ModuleState.PRIM) {
             call.step("The backup runs on the secondary, " + mirrors.peer(module));
             call.step(mirrors.askPeer(BackupOperations.NOW, call));
             return;
         }
-        mirrors.requireSecondary(module);
+        if (!local.isPromoted()) {
+            mirrors.requireSecondary(module);
+        }
         synchronized (this) {
             if (!running.add(module)) {
                 throw new CommandFailed(
@@ -134,7 +130,7 @@ final class ScheduledBackups implements ProblemBoard.Source {
             }
         }
         try {
-            backUp(module, settings, call);
+            backUp(local, settings, call);
         } finally {
             synchronized (this) {
                 running.remove(module);
@@ -142,17 +138,25 @@ final class ScheduledBackups implements ProblemBoard.Source {
         }
     }
 
-    private void backUp(String module, BackupStore.Settings settings, Call call)
+    private void backUp(LocalModule local, BackupStore.Settings settings, Call call)
             throws IOException, CommandFailed {
+        String module = local.name();
         BackupProgress progress = store.progress(module).begun(mirrors.ownNode(), seconds());
         store.record(module, progress);
         String error = "It ended with an internal error";
         try {
-            ModuleHome home = mirrors.home(module);
-            var restic = new Restic(home, settings, progress, call);
-            DataSize size = measure(restic, call);
-            var writer = new BackupWriter(restic, home, settings.plan());
-            Snapshot backup = writer.backUp(progress.node(), mirrors.directories(module), size);
+            Restic restic = local.restic(settings, progress, call);
+            DataSize size = measure(restic, local, call);
+            var writer = new BackupWriter(restic, local.home(), settings.plan());
+            List<String> directories = mirrors.directories(local.home().name());
+            Snapshot backup;
+            if (local.isPromoted()) {
+                try (PromotedCopies.Copy copy = promoted.snapshot(module)) {
+                    backup = writer.backUp(progress.node(), copy.tree(), directories, size);
+                }
+            } else {
+                backup = writer.backUp(progress.node(), directories, size);
+            }
             progress = progress.stored();
             store.record(module, progress);
             call.step(
@@ -176,8 +180,11 @@ final class ScheduledBackups implements ProblemBoard.Source {
     }
 
     /** Also records whether this node's restic could restore the files here. */
-    private DataSize measure(Restic restic, Call call) throws IOException, CommandFailed {
-        var files = new RestoreFiles(mirrors, call);
+    private DataSize measure(Restic restic, LocalModule local, Call call)
+            throws IOException, CommandFailed {
+        var files =
+                new RestoreFiles(
+                        mirrors, call.nested(BackupOperations.NOW.forModule(local.home().name())));
         DataSize size = files.size();
         long free = files.defaultWorkParent().toFile().getUsableSpace();
         long needed =

@@ -33,6 +33,14 @@ public final class ApplicationPackages {
                 || allUnfinished().keySet().stream().anyMatch(isOwn);
     }
 
+    /** The installed packages of the application's services. */
+    public List<Fact.InstalledPackage> installed(ModuleConfig config) throws IOException {
+        return !Systemctl.SYSTEM.isBooted()
+                ? List.of()
+                : new ServiceFacts(config, services(config))
+                        .packages().stream().map(Fact.InstalledPackage.class::cast).toList();
+    }
+
     /** The application's packages that are not completely installed, with their states. */
     public Map<String, String> unfinished(ModuleConfig config) throws IOException {
         var states = allUnfinished();

@@ -4,17 +4,21 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.monitoring.HealthFacts;
+import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.health.Fact;
 import safekit.core.diagnostics.health.IdCorrections;
 import safekit.core.diagnostics.health.NodeFacts;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeClient;
+import safekit.node.errd.ModuleServices;
 
-/** Compares the ids that a module would need with another node, before that module exists. */
+/** Compares the ids that a module would need with a node that does not have it. */
 public record IdComparison(DaemonContext context) {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -23,6 +27,32 @@ public record IdComparison(DaemonContext context) {
      */
     public IdCorrections with(
             String peer, List<ReplicatedDirectory> directories, List<String> users)
+            throws IOException, CommandFailed {
+        return compare(peer, directories, users, IdCorrections::of);
+    }
+
+    /** All differences for a configured module, including the missing accounts. */
+    public IdCorrections with(String node, ModuleConfig config) throws IOException, CommandFailed {
+        return compare(node, config.directories(), serviceUsers(config), IdCorrections::all);
+    }
+
+    public static List<String> serviceUsers(ModuleConfig config) throws IOException {
+        return new ServiceFacts(config, ModuleServices.managed(config.user()))
+                .units(true).stream()
+                        .flatMap(
+                                fact ->
+                                        fact instanceof Fact.Account account
+                                                        && account.kind() == Fact.Kind.USER
+                                                ? Stream.of(account.name())
+                                                : Stream.empty())
+                        .toList();
+    }
+
+    private IdCorrections compare(
+            String peer,
+            List<ReplicatedDirectory> directories,
+            List<String> users,
+            BiFunction<NodeFacts, NodeFacts, IdCorrections> corrections)
             throws IOException, CommandFailed {
         var facts = new ArrayList<>(AccountFacts.lookUp(users, List.of()));
         users.forEach(each -> facts.add(new Fact.Unit("", "", false, "", false, false, each)));
@@ -45,7 +75,7 @@ public record IdComparison(DaemonContext context) {
         // The accounts that hold the wanted ids there may exist here too.
         List<Fact> holders =
                 AccountFacts.lookUp(keys(other, Fact.Kind.USER), keys(other, Fact.Kind.GROUP));
-        return IdCorrections.of(own.with(holders), other);
+        return corrections.apply(own.with(holders), other);
     }
 
     private static List<String> keys(NodeFacts node, Fact.Kind kind) {

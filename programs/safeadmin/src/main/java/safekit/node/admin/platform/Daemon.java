@@ -169,7 +169,7 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
         publisher.setListeners(members::viewFor, conditions::moduleChanged);
         states = new ModuleStates(supervisor);
 
-        bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart);
+        bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart, this::isDelayed);
 
         local = new LocalModules(modules, conditions, supervisor.calls());
         listener = new LinkListener(this::answerHere);
@@ -327,6 +327,10 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
         peerEvents.membersChanged();
         store.membersChanged();
         features.forEach(Feature::membersChanged);
+    }
+
+    private boolean isDelayed(String module) {
+        return features.stream().anyMatch(feature -> feature.delaysStartAtBoot(module));
     }
 
     private void beforeStart(String module) {

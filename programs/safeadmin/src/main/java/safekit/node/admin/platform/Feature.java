@@ -41,6 +41,14 @@ public interface Feature {
         return table;
     }
 
+    /**
+     * Whether the module must not start with the machine yet. It is asked again, and must not
+     * block.
+     */
+    default boolean delaysStartAtBoot(String module) {
+        return false;
+    }
+
     /** The module's start waits until this returns. */
     default void beforeModuleStart(String module) {}
 

@@ -72,6 +72,28 @@ record Feed(Nodes nodes, ModuleHome module) {
         }
     }
 
+    /** Takes the time of the flushed recovery point, which an earlier release leaves empty. */
+    interface FlushedWork {
+        void run(String point) throws IOException, CommandFailed;
+    }
+
+    /** Fails if the module has run since {@link #stopFlushed}. It cannot start during the work. */
+    void whileFlushed(FlushedWork work) throws IOException, CommandFailed {
+        nodes.context()
+                .supervisor()
+                .whileStopped(
+                        module.name(),
+                        () -> {
+                            String point = new Marker(module.flushed()).read();
+                            if (point == null) {
+                                throw new CommandFailed(
+                                        Code.CONFLICT,
+                                        module.name() + " was started again meanwhile");
+                            }
+                            work.run(point);
+                        });
+    }
+
     private FeedStatus ask(String... words) throws IOException {
         if (!nodes.context().runs(module.name())) {
             return FeedStatus.IDLE;

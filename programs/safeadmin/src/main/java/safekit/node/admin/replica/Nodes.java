@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
@@ -19,7 +20,9 @@ import safekit.core.config.cluster.Lan;
 import safekit.core.config.cluster.Node;
 import safekit.core.config.module.network.ModulePorts;
 import safekit.core.diagnostics.status.Condition;
+import safekit.core.diagnostics.status.Member;
 import safekit.core.diagnostics.status.MemberText;
+import safekit.core.protocol.local.Refusal;
 import safekit.core.protocol.wire.ClusterKey;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeClient;
@@ -103,6 +106,19 @@ record Nodes(DaemonContext context) {
         return conditions;
     }
 
+    Member member(String node, Duration timeout) throws IOException, CommandFailed {
+        return MemberText.parse(
+                node, ask(node, MonitoringOperations.STATUS_NODE.arguments(), timeout).lines());
+    }
+
+    Optional<Condition> condition(String node, String module) throws IOException, CommandFailed {
+        return member(node, QUERY_TIMEOUT).condition(module);
+    }
+
+    boolean isOnline(String node) {
+        return !context.members().unreachable().containsKey(node);
+    }
+
     <R extends Record & Result> R ask(String node, Arguments<R> query, Duration timeout)
             throws IOException, CommandFailed {
         return context.client().ask(node, query, NodeClient::request, NodeClient.after(timeout));
@@ -122,6 +138,17 @@ record Nodes(DaemonContext context) {
                                     new CompletableFuture<Boolean>());
         } catch (CommandFailed failed) {
             throw new CommandFailed(failed.problem().code(), node + ": " + failed.sentence());
+        }
+    }
+
+    /** The same for a check that an earlier release lacks. */
+    void runIfKnown(String node, Arguments<?> step) throws IOException, CommandFailed {
+        try {
+            run(node, step);
+        } catch (CommandFailed failed) {
+            if (!Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
+                throw failed;
+            }
         }
     }
 

@@ -2,12 +2,13 @@ package safekit.node.admin.replica;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -15,26 +16,32 @@ import safekit.api.catalog.ControlOperations;
 import safekit.api.replica.ReplicaState;
 import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.problem.Problem;
-import safekit.core.diagnostics.status.ReplicaMove;
 import safekit.core.diagnostics.status.ReplicaVerdict;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
+import safekit.core.ha.site.Move;
+import safekit.core.ha.site.ReplicaMove;
+import safekit.core.ha.site.StartGate;
+import safekit.core.ha.site.StartGate.Obstacle;
 import safekit.core.replication.replica.FeedStatus;
 import safekit.core.replication.replica.Promotion;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.core.replication.volume.WrongVolume;
 import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.mount.MountOptions;
-import safekit.node.admin.control.NodeControl;
 import safekit.node.admin.data.ResyncHandlers;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.Requirements;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.volume.Volumes;
+import safekit.node.admin.replica.store.Receipt;
 import safekit.node.admin.replica.store.Receivers;
 import safekit.node.admin.restore.Restore;
 import safekit.node.home.ModuleHome;
+import safekit.node.local.CollectedReports;
+import safekit.node.local.Reporter;
 import safekit.node.setup.ActiveConfig;
 
 /**
@@ -42,16 +49,26 @@ import safekit.node.setup.ActiveConfig;
  * while another node owns the application. Thread-safe.
  */
 final class PairKeeper {
+    private static final System.Logger LOG = System.getLogger(PairKeeper.class.getName());
+
     private final DaemonContext context;
     private final Nodes nodes;
     private final Replicas replicas;
     private final Restore restore;
+    private final PairGate gate;
     private final Receivers failbacks;
+
+    /** The modules that are giving up their data after a failback, or preparing for the next. */
+    private final Set<String> overwritten = ConcurrentHashMap.newKeySet();
+
+    /** Why the last attempt to rejoin has failed. */
+    private final Map<String, String> failures = new ConcurrentHashMap<>();
 
     /** Since when each module has run the application, in milliseconds since 1970. */
     private final Map<String, Long> servingSince = new ConcurrentHashMap<>();
 
-    PairKeeper(Nodes nodes, Replicas replicas, Restore restore) {
+    PairKeeper(Nodes nodes, Replicas replicas, Restore restore, PairGate gate) {
+        this.gate = gate;
         context = nodes.context();
         this.nodes = nodes;
         this.replicas = replicas;
@@ -75,10 +92,16 @@ final class PairKeeper {
         ModuleHome module = context.home().module(name);
         var feed = new Feed(nodes, module);
         ReplicaPlan plan = replicas.find(name);
-        if (updateStartBlock(name) && context.runs(name)) {
+        if (plan != null && !nodes.isOnline(plan.node())) {
+            askBucket(name);
+        }
+        Obstacle obstacle = gate.update(name).orElse(null);
+        if (obstacle != Obstacle.NOT_OWNER) {
+            failbacks.stop(name);
+        } else if (context.runs(name)) {
             nodes.run(nodes.own(), ControlOperations.STOP.forModule(name));
         }
-        resyncIfOutdated(module);
+        rejoinIfOutdated(name);
         FeedStatus status = FeedStatus.IDLE;
         if (plan == null) {
             feed.end();
@@ -98,35 +121,65 @@ final class PairKeeper {
         return ReplicaVerdict.lag(plan, status, servingSince.computeIfAbsent(name, _ -> now), now);
     }
 
-    /** A node that has missed a whole promotion and failback still believes in its data. */
-    private void resyncIfOutdated(ModuleHome module) throws IOException, CommandFailed {
-        String name = module.name();
-        String sole = replicas.soleCopy(name);
-        if (sole == null || replicas.promotion(name) != null) {
+    private void askBucket(String module) {
+        try {
+            boolean _ = new BucketNotice(replicas, module).fetch();
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "status reports the bucket of {0}: {1}", module, e);
+        }
+    }
+
+    /** It takes as long as the owner's start, so it must not hold up {@link #reconcile}. */
+    private void rejoinIfOutdated(String name) throws IOException, CommandFailed {
+        StartGate records = replicas.gate(name);
+        String sole = records.soleCopy();
+        if (sole == null || records.promotion() != null) {
+            failures.remove(name);
             return;
         }
         ModuleState state = context.states().of(name).state();
         if (state == ModuleState.PRIM || state == ModuleState.SECOND) {
             replicas.setSoleCopy(name, null);
-        } else if (!sole.equals(nodes.own())) {
-            nodes.stop(nodes.own(), name);
-            new ResyncHandlers(context, restore.mirrors().records()).beginOverwrite(module, false);
-            replicas.setSoleCopy(name, null);
-            ReplicaMove.Rejoin rejoin = new ReplicaMove(nodes.conditions(name), null).rejoin(sole);
-            if (rejoin == ReplicaMove.Rejoin.STAY_STOPPED) {
-                return;
-            }
-            if (rejoin == ReplicaMove.Rejoin.RESTART_OWNER) {
-                nodes.stop(sole, name);
-                nodes.run(sole, ControlOperations.PRIM.forModule(name));
-                nodes.run(sole, ControlOperations.WAITSTART.forModule(name));
-            }
-            nodes.run(
-                    nodes.own(),
-                    ControlOperations.SECOND
-                            .forModule(name)
-                            .with(ControlOperations.FULLSYNC, true));
+        } else if (records.isOutdated(nodes.own()) && overwritten.add(name)) {
+            Threads.start("rejoin of " + name, () -> rejoin(name, sole));
         }
+        String failure = failures.get(name);
+        if (failure != null) {
+            throw new IOException(failure);
+        }
+    }
+
+    private void rejoin(String name, String owner) {
+        try {
+            if (replicas.gate(name).isOutdated(nodes.own())) {
+                follow(Move.rejoin(nodes.own(), owner), name, new CollectedReports());
+            }
+        } catch (IOException | CommandFailed e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} has not rejoined {1}: {2}",
+                    name,
+                    owner,
+                    Failures.reason(e));
+            failures.put(name, Failures.reason(e));
+            Poll.pause(Nodes.QUERY_TIMEOUT);
+        } finally {
+            overwritten.remove(name);
+        }
+    }
+
+    private void follow(Move move, String name, Reporter reporter)
+            throws IOException, CommandFailed {
+        var common = new NodeSteps(nodes, replicas, name, reporter);
+        new MoveRun(
+                        move,
+                        new PairSteps(
+                                common,
+                                restore.mirrors().records(),
+                                gate,
+                                replicas.promotionEntry(name)),
+                        reporter)
+                .complete();
     }
 
     /** A process that is starting or ending need not answer. */
@@ -142,26 +195,6 @@ final class PairKeeper {
         }
     }
 
-    /** Returns whether the module must not run here. */
-    synchronized boolean updateStartBlock(String name) throws IOException, CommandFailed {
-        ModuleHome module = context.home().module(name);
-        ReplicaPlan plan = replicas.find(name);
-        if (plan != null) {
-            new Marker(module.replicaNode()).set(plan.node());
-        }
-        Promotion promotion = replicas.promotion(name);
-        if (promotion == null || promotion.owner().equals(nodes.own())) {
-            failbacks.stop(name);
-            new Marker(module.moved()).set(null);
-            return false;
-        }
-        new Marker(module.moved())
-                .set(
-                        "its replica on %s was promoted, so the data here is out of date. Bring the application back with safekit replica failback -m %s"
-                                .formatted(promotion.plan().node(), name));
-        return true;
-    }
-
     ReplicaState state(Call call) throws IOException, CommandFailed {
         return ReplicaState.of(
                 replicas.required(call.module()),
@@ -174,70 +207,64 @@ final class PairKeeper {
      * leave two owners.
      */
     void handOver(Call call) throws IOException, CommandFailed {
-        ModuleHome module = context.configured(call);
-        String name = module.name();
-        ReplicaPlan plan = replicas.required(name);
-        var peers = new HashMap<>(nodes.conditions(name));
-        peers.remove(nodes.own());
-        peers.values().removeIf(each -> each.is(ModuleState.STOP));
-        try {
-            for (String peer : peers.keySet()) {
-                nodes.stop(peer, name);
-            }
-            if (!Poll.until(
-                    Nodes.QUERY_TIMEOUT,
-                    Duration.ofMillis(100),
-                    () -> context.states().of(name).state() == ModuleState.ALONE)) {
-                throw new CommandFailed(
-                        Code.CONFLICT, "the secondary cannot be stopped, and would take over");
-            }
-            new Feed(nodes, module).stopFlushed();
-            context.supervisor()
-                    .whileStopped(
-                            name,
-                            () -> {
-                                CommandFailed.require(
-                                        Files.exists(module.flushed()),
-                                        name + " was started again meanwhile");
-                                replicas.setPromotion(
-                                        name,
-                                        new Promotion(
-                                                plan,
-                                                System.currentTimeMillis(),
-                                                "",
-                                                true,
-                                                "",
-                                                false));
-                                updateStartBlock(name);
-                            });
-        } catch (IOException | CommandFailed failed) {
-            if (!context.runs(name)) {
-                nodes.run(nodes.own(), ControlOperations.START.forModule(name));
-            }
-            for (String peer : peers.keySet()) {
-                new NodeControl(context, call).start(peer);
-            }
-            throw failed;
-        }
+        String name = context.configured(call).name();
+        long now = System.currentTimeMillis();
+        replicas.requireNotPromoted(name);
+        var sites = new ReplicaMove(nodes.conditions(name), null);
+        follow(Move.handOver(sites, nodes.own(), replicas.required(name), now), name, call);
     }
 
     /** Prepares this node to be overwritten by a failback. */
     void receive(Call call) throws IOException, CommandFailed {
         ModuleHome module = context.configured(call);
+        if (!Poll.until(
+                Nodes.QUERY_TIMEOUT,
+                Duration.ofMillis(100),
+                () -> overwritten.add(module.name()))) {
+            throw new CommandFailed(
+                    Code.BUSY, module.name() + " is still returning from an earlier failback");
+        }
+        try {
+            receive(module, call);
+        } finally {
+            overwritten.remove(module.name());
+        }
+    }
+
+    void verifyReceived(Call call) throws IOException, CommandFailed {
+        ModuleHome module = context.configured(call);
+        Receipt receipt = Receipt.read(module);
+        Optional<Path> misplaced = receipt == null ? Optional.empty() : receipt.misplaced(module);
+        if (misplaced.isPresent()) {
+            throw new CommandFailed(Code.CONFLICT, Receipt.explain(misplaced.get()));
+        }
+    }
+
+    private void receive(ModuleHome module, Call call) throws IOException, CommandFailed {
         String name = module.name();
         Promotion promotion = replicas.promotion(name);
         if (promotion == null
                 || !promotion.receiver().equals(nodes.own())
-                || !updateStartBlock(name)) {
+                || !gate.update(name).equals(Optional.of(Obstacle.NOT_OWNER))) {
             throw new CommandFailed(
                     Code.CONFLICT, "no failback of %s to this node has begun".formatted(name));
         }
         nodes.stop(nodes.own(), name);
         failbacks.stop(name);
-        for (WrongVolume wrong : Volumes.inspect(module, ActiveConfig.read(module)).wrong()) {
+        Volumes volumes = Volumes.inspect(module, ActiveConfig.read(module));
+        for (WrongVolume wrong : volumes.wrong()) {
             if (!wrong.isAcceptedBy(ModuleCommand.by(call.author(), Command.primforce))) {
                 throw new CommandFailed(Code.CONFLICT, wrong.explanation());
             }
+        }
+        if (!volumes.unmounted().isEmpty()) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "%s had a volume with the data of %s, and is not mounted"
+                                    .formatted(volumes.unmounted().getFirst(), name))
+                    .advise(
+                            "mount it or, if it is gone for good, run there: %s",
+                            "rm " + Volumes.file(module));
         }
         String unmet = Requirements.unmetByDirectories(module, ActiveConfig.read(module));
         if (!unmet.isEmpty()) {
@@ -250,6 +277,7 @@ final class PairKeeper {
                 new ReplicaMove(nodes.conditions(name), promotion).peerMayHaveDiverged();
         new ResyncHandlers(context, restore.mirrors().records())
                 .beginOverwrite(module, peerMayHaveDiverged);
+        Receipt.begin(module);
         failbacks.ensure(
                 new Receivers.Order(
                         promotion.plan(),

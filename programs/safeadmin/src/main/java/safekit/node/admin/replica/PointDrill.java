@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
@@ -18,6 +19,7 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCodec;
 import safekit.core.ha.drill.Drill;
 import safekit.core.ha.drill.IsolatedDrillRecord;
+import safekit.core.replication.replica.DrillResult;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.linux.concurrent.PeriodicTask;
 import safekit.node.admin.config.archive.History;
@@ -34,7 +36,7 @@ import safekit.node.local.Reporter;
  * {@code replica drill}: configures the site module as a promotion would, and runs it in the
  * sandbox of isolated drills.
  */
-record PointDrill(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
+record PointDrill(Site site) {
     private static final System.Logger LOG = System.getLogger(PointDrill.class.getName());
     private static final int MAX_TIMEOUT_SECONDS = 86_400;
 
@@ -56,17 +58,18 @@ record PointDrill(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
     }
 
     private DrillReport drill(Call call) throws IOException, CommandFailed {
-        ReplicaPlan plan = replicas.required(call.module());
+        ReplicaPlan plan = site.replicas().required(call.module());
         int seconds = call.get(ReplicaOperations.TIMEOUT);
         CommandFailed.require(
                 seconds >= 1 && seconds <= MAX_TIMEOUT_SECONDS,
                 "the timeout must be from 1 to " + MAX_TIMEOUT_SECONDS + " seconds");
-        replicas.requireNotPromoted(plan.module());
+        site.replicas().requireNotPromoted(plan.module());
         ReplicaStore store =
-                nodes.ask(
-                        plan.node(),
-                        ReplicaOperations.POINTS.forModule(plan.module()),
-                        Nodes.QUERY_TIMEOUT);
+                site.nodes()
+                        .ask(
+                                plan.node(),
+                                ReplicaOperations.POINTS.forModule(plan.module()),
+                                Nodes.QUERY_TIMEOUT);
         String time = PointChoice.time(store.points(), call);
         call.step("Starting the application in a sandbox on " + plan.node());
         DrillReply reply = ask(plan.node(), time, call);
@@ -92,6 +95,10 @@ record PointDrill(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
         var request =
                 withOptions(ReplicaOperations.SANDBOX.forModule(call.module()), call)
                         .with(ReplicaOperations.POINT, time)
+                        .with(
+                                ReplicaOperations.NEWEST,
+                                !call.has(ReplicaOperations.AT)
+                                        && !call.has(ReplicaOperations.POINT))
                         .with(Common.USER, call.author());
         var end = NodeClient.after(OVERHEAD.plusSeconds(call.get(ReplicaOperations.TIMEOUT)));
         try (var watch =
@@ -104,7 +111,7 @@ record PointDrill(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
                             }
                         })) {
             watch.start();
-            return nodes.context().client().ask(node, request, call::request, end);
+            return site.nodes().context().client().ask(node, request, call::request, end);
         }
     }
 
@@ -117,12 +124,12 @@ record PointDrill(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
      * The history may have the administrator's edits from an earlier promotion, which drills must
      * not push out.
      */
-    private void configureWithoutHistory(SiteModule site, Call call)
+    private void configureWithoutHistory(SiteModule module, Call call)
             throws IOException, CommandFailed {
-        var history = new History(nodes.context().home());
-        var earlier = history.saved(site.home());
-        site.configure(call);
-        for (var each : history.saved(site.home())) {
+        var history = new History(site.nodes().context().home());
+        var earlier = history.saved(module.home());
+        module.configure(call);
+        for (var each : history.saved(module.home())) {
             if (!earlier.contains(each)) {
                 Files.delete(each.archive());
             }
@@ -130,39 +137,80 @@ record PointDrill(Nodes nodes, Replicas replicas, SiteKeeper keeper) {
     }
 
     private DrillReply runHere(Call call) throws IOException, CommandFailed {
-        ReplicaPlan plan = replicas.required(call.module());
+        ReplicaPlan plan = site.replicas().required(call.module());
         PointStore store = StoreVolume.of(plan).open();
-        var site = new SiteModule(nodes, plan);
-        BooleanSupplier preempted = keeper.beginDrill(plan);
+        var module = new SiteModule(site.nodes(), plan);
+        BooleanSupplier preempted = site.keeper().beginDrill(plan);
         try (PointStore.Pin pin = store.pin(PointChoice.in(store, call))) {
-            site.install(pin.tree(), call);
-            configureWithoutHistory(site, call);
-            var request =
-                    withOptions(DrillOperations.COPY.forModule(site.name()), call)
-                            .with(DrillOperations.VALUE, pin.tree().toString())
-                            .with(
-                                    DrillOperations.MOUNT_OPTIONS,
-                                    Json.write(replicas.mountOptions(plan.module())));
+            try {
+                module.install(pin.tree(), site.files(), call);
+                configureWithoutHistory(module, call);
+            } catch (CommandFailed failed) {
+                record(failed.sentence(), call);
+                throw failed;
+            }
             DrillReply reply =
-                    nodes.context()
-                            .handlers()
-                            .invoke(request, call.reportingTo(new Preemptible(call, preempted)));
+                    run(
+                            plan,
+                            pin,
+                            withOptions(DrillOperations.COPY.forModule(module.name()), call),
+                            call.reportingTo(new Preemptible(call, preempted)));
             if (preempted.getAsBoolean()) {
                 throw new CommandFailed(
                         Code.CANCELLED,
                         "the drill was ended, because the replica is being promoted or removed");
             }
             IsolatedDrillRecord result = reply.sandbox();
-            if (result != null && result.drill().outcome() != Drill.Outcome.PASSED) {
-                LOG.log(
-                        System.Logger.Level.INFO,
-                        "output of the drill of {0}:\n{1}",
-                        site.name(),
-                        String.join("\n", result.findings().output()));
+            if (result != null
+                    && (result.drill().foundFault()
+                            || result.drill().outcome() == Drill.Outcome.PASSED)) {
+                record(failure(reply), call);
             }
             return reply;
         } finally {
-            keeper.endDrill(plan);
+            site.keeper().endDrill(plan);
         }
+    }
+
+    private void record(String failure, Call call) throws IOException {
+        if (call.has(ReplicaOperations.NEWEST)) {
+            site.replicas()
+                    .setDrill(call.module(), new DrillResult(System.currentTimeMillis(), failure));
+        }
+    }
+
+    /** Runs the configured site module on the files of a pin. */
+    DrillReply run(ReplicaPlan plan, PointStore.Pin pin, Arguments<DrillReply> request, Call call)
+            throws IOException, CommandFailed {
+        DrillReply reply =
+                site.nodes()
+                        .context()
+                        .handlers()
+                        .invoke(
+                                request.with(DrillOperations.VALUE, pin.tree().toString())
+                                        .with(
+                                                DrillOperations.MOUNT_OPTIONS,
+                                                Json.write(
+                                                        site.replicas()
+                                                                .mountOptions(plan.module()))),
+                                call);
+        IsolatedDrillRecord result = reply.sandbox();
+        if (result != null && result.drill().outcome() != Drill.Outcome.PASSED) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "output of the drill of {0}:\n{1}",
+                    plan.siteModule(),
+                    String.join("\n", result.findings().output()));
+        }
+        return reply;
+    }
+
+    /** Why a drill was refused or has not passed; empty if it has. */
+    static String failure(DrillReply reply) {
+        IsolatedDrillRecord result = reply.sandbox();
+        return Optional.ofNullable(result == null ? reply.finding() : result.drill().failure())
+                .map(ProblemCodec::parse)
+                .map(each -> each.what() + ". " + each.cause())
+                .orElse("");
     }
 }

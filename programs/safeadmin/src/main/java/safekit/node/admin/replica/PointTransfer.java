@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.Progress;
 import safekit.api.catalog.BackupOperations;
@@ -100,6 +101,9 @@ record PointTransfer(Nodes nodes, Replicas replicas, Restore restores) {
                         Nodes.QUERY_TIMEOUT);
         restores.restore(
                 new Point(this, plan.node(), PointChoice.time(store.points(), call), call), call);
+        if (!call.has(BackupOperations.TARGET) && !call.has(Common.DRY_RUN)) {
+            replicas.mark(plan.module(), "restore");
+        }
     }
 
     private void download(Point point, Path target) throws IOException, CommandFailed {
@@ -194,7 +198,9 @@ record PointTransfer(Nodes nodes, Replicas replicas, Restore restores) {
         FileSelection selection =
                 SingleFiles.select(
                         call,
-                        call.has(ReplicaOperations.FROM_IMAGES) ? config(tree, call) : null,
+                        call.has(ReplicaOperations.FROM_IMAGES)
+                                ? config(tree, call.module())
+                                : null,
                         directory -> holdsImage(Path.of(tree.toString(), directory)));
         var members = new ArrayList<Path>();
         for (String name : selection.plain()) {
@@ -216,11 +222,11 @@ record PointTransfer(Nodes nodes, Replicas replicas, Restore restores) {
     }
 
     /** The configuration that the module had at this point. */
-    private static @Nullable ModuleConfig config(Path tree, Call call)
+    static @Nullable ModuleConfig config(Path tree, String module)
             throws IOException, CommandFailed {
         byte[] xml =
                 ModuleArchive.file(
-                        PointStore.archiveIn(tree, call.module()), Path.of("conf/userconfig.xml"));
+                        PointStore.archiveIn(tree, module), Path.of("conf/userconfig.xml"));
         String text = xml == null ? null : XmlBytes.decode("userconfig.xml", xml).value();
         return text == null ? null : ModuleReader.read("", text, Map.of()).value();
     }

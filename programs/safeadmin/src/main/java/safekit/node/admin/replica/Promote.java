@@ -11,120 +11,108 @@ import safekit.api.backup.RestorePlan;
 import safekit.api.catalog.ReplicaOperations;
 import safekit.api.replica.ReplicaState;
 import safekit.core.diagnostics.status.Condition;
-import safekit.core.diagnostics.status.ReplicaMove;
+import safekit.core.ha.site.Move;
+import safekit.core.ha.site.ReplicaMove;
+import safekit.core.replication.replica.PointRetention;
 import safekit.core.replication.replica.Promotion;
 import safekit.core.replication.replica.RecoveryPoint;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.replica.store.PointStore;
 import safekit.node.admin.replica.store.StoreVolume;
-import safekit.node.admin.restore.Restore;
 
 /** {@code replica promote}, on the replica. Repeating it completes one that was interrupted. */
-record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restores) {
+record Promote(
+        Site site,
+        ReplicaPlan plan,
+        Call call,
+        ReplicaMove sites,
+        RecoveryPoint chosen,
+        String description)
+        implements Moves.Planned {
     private static final String TWO_SITES =
             "If only the link has failed, it keeps running there until the link is back: make sure that no client uses it.";
 
-    void run(ReplicaPlan plan, Call call) throws IOException, CommandFailed {
-        String module = plan.module();
-        Map<String, Condition> pair = nodes.conditions(module);
+    /**
+     * @param namesPoint whether the {@code safekit} command may repeat the plan's recovery point
+     */
+    static Promote plan(Site site, ReplicaPlan plan, Call call, boolean namesPoint)
+            throws IOException, CommandFailed {
+        Map<String, Condition> pair = site.nodes().conditions(plan.module());
         if (!pair.isEmpty()) {
-            var _ = replicas.entries().exchangeWithAll(); // A failing node must not prevent this.
+            var _ =
+                    site.replicas()
+                            .entries()
+                            .exchangeWithAll(); // A failing node must not prevent this.
         }
-        var move = new ReplicaMove(pair, replicas.promotion(module));
-        ReplicaMove.Kind kind = move.promotionKind();
         PointStore store = StoreVolume.of(plan).open();
+        Promotion promotion = site.replicas().promotion(plan.module());
+        if (promotion != null
+                && Files.notExists(store.promoted())
+                && SiteSetup.promotedPoint(store, promotion).isEmpty()) {
+            promotion = null; // Another point needs another consent.
+        }
+        var sites = new ReplicaMove(pair, promotion);
         RecoveryPoint chosen = PointChoice.in(store, call);
-        if (!Consent.isGiven(
-                call,
-                describe(move, chosen, call),
-                "The application runs on %s as the module %s. Clients must use %s."
-                        .formatted(plan.node(), plan.siteModule(), address(plan)))) {
-            return;
-        }
-        keeper.preemptDrill(module);
-        keeper.reconcile(plan);
-        var site = new SiteModule(nodes, plan);
-        if (!site.isConfigured()) {
-            prepare(site, store, chosen, call);
-        }
-        if (kind == ReplicaMove.Kind.PLANNED) {
-            String primary = move.primaries().getFirst();
-            call.step("Stopping %s on the pair".formatted(module));
-            nodes.run(primary, ReplicaOperations.HAND_OVER.forModule(module));
-            replicas.exchange(primary);
-        }
-        keeper.stopReceiving(module);
-        if (kind == ReplicaMove.Kind.UNPLANNED || kind == ReplicaMove.Kind.UNDO_FAILBACK) {
-            replicas.setPromotion(
-                    module,
-                    new Promotion(
-                            plan,
-                            System.currentTimeMillis(),
-                            point(store, chosen.time()).time(),
-                            false,
-                            "",
-                            false));
-        }
-        if (Files.notExists(store.promoted())) {
-            store.promote(point(store, Objects.requireNonNull(replicas.promotion(module)).point()));
-        }
-        keeper.updateStartBlock(plan);
-        call.step("Starting %s on %s".formatted(site.name(), plan.node()));
-        site.start();
+        String description =
+                describe(site.nodes(), sites, chosen, namesPoint, call)
+                        + "\nThe application runs on %s as the module %s. Clients must use %s."
+                                .formatted(plan.node(), plan.siteModule(), address(site, plan))
+                        + describeSpace(store, plan);
+        return new Promote(site, plan, call, sites, chosen, description);
+    }
+
+    private static String describeSpace(PointStore store, ReplicaPlan plan) throws IOException {
+        return "\nThe store has %d MiB free for its changes."
+                        .formatted(store.space().freeBytes() >> 20)
+                + (store.fill() == PointRetention.Space.AMPLE
+                        ? ""
+                        : " That is little: enlarge it with safekit replica add %s --size GiB -m %s"
+                                .formatted(plan.node(), plan.module()));
+    }
+
+    @Override
+    public boolean isUrgent() {
+        return sites.promotionKind() != ReplicaMove.Kind.PLANNED;
+    }
+
+    @Override
+    public MoveRun begin() throws IOException, CommandFailed {
+        site.keeper().preemptDrill(plan.module());
+        site.keeper().reconcile(plan);
+        return site.run(
+                Move.promote(sites, plan, chosen.time(), System.currentTimeMillis()),
+                plan,
+                chosen,
+                call);
+    }
+
+    @Override
+    public void reportSuccess() throws IOException, CommandFailed {
         call.step(
                 "The application runs on %s. Direct its clients to %s.\nTo return to the pair later: safekit replica failback -m %s"
-                        .formatted(plan.node(), address(plan), module));
+                        .formatted(plan.node(), address(site, plan), plan.module()));
     }
 
-    /**
-     * @param time empty for the newest
-     */
-    private static RecoveryPoint point(PointStore store, String time)
-            throws IOException, CommandFailed {
-        return store.points().stream()
-                .filter(each -> time.isEmpty() || each.time().equals(time))
-                .findFirst()
-                .orElseThrow(
-                        () ->
-                                new CommandFailed(
-                                        Code.NOT_FOUND,
-                                        "the recovery point of %s no longer exists"
-                                                .formatted(time)));
-    }
-
-    /** Whatever can fail here does so before the pair is stopped. */
-    private void prepare(SiteModule site, PointStore store, RecoveryPoint point, Call call)
-            throws IOException, CommandFailed {
-        try (PointStore.Pin pin = store.pin(point)) {
-            site.install(pin.tree(), call);
+    @Override
+    public void reportFailure() throws IOException {
+        if (site.replicas().gate(plan.module()).admitsReplica()) {
+            call.warn(
+                    "Only %1$s may run %2$s now. Fix the error below and repeat the command, or move it back with safekit replica failback -m %2$s"
+                            .formatted(plan.node(), plan.module()));
         }
-        try {
-            site.configure(call);
-        } catch (CommandFailed failed) {
-            throw new CommandFailed(
-                            Code.FAILED,
-                            "%s cannot be configured, so nothing was promoted"
-                                    .formatted(site.name()))
-                    .because(failed.sentence())
-                    .advise(
-                            "\nFix the cause, or edit the files in "
-                                    + site.home().current().toString().replace("%", "%%")
-                                    + ", and run %s again",
-                            "safekit replica promote -m " + call.module());
-        }
-        restores.requireUnused(site.name());
     }
 
     /** Returns the plan that the administrator must confirm, or refuses. */
-    private String describe(ReplicaMove move, RecoveryPoint point, Call call)
+    private static String describe(
+            Nodes nodes, ReplicaMove move, RecoveryPoint point, boolean namesPoint, Call call)
             throws IOException, CommandFailed {
         CommandFailed.require(
                 move.promotion() == null || !call.has(ReplicaOperations.AT),
                 "the replica is promoted already, so --at would discard data");
         return switch (move.promotionKind()) {
-            case PLANNED -> planMove(move.primaries(), call);
-            case UNPLANNED -> planLoss(point, move.pair(), call);
+            case PLANNED -> planMove(nodes, move.primaries(), call);
+            case UNPLANNED -> planLoss(point, move.pair(), namesPoint, call);
             case RESUME -> "The replica is promoted already, and keeps its data.";
             case UNDO_FAILBACK -> planUndo(move, call);
             case FAILED_BACK -> throw hasReturned(move, call);
@@ -139,7 +127,8 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
         };
     }
 
-    private String planMove(List<String> primaries, Call call) throws IOException, CommandFailed {
+    private static String planMove(Nodes nodes, List<String> primaries, Call call)
+            throws IOException, CommandFailed {
         String module = call.module();
         CommandFailed.require(
                 !call.has(ReplicaOperations.AT),
@@ -165,7 +154,8 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
                         .formatted(module, primaries.getFirst());
     }
 
-    private static String planLoss(RecoveryPoint point, Map<String, Condition> reachable, Call call)
+    private static String planLoss(
+            RecoveryPoint point, Map<String, Condition> reachable, boolean namesPoint, Call call)
             throws CommandFailed {
         String module = call.module();
         if (call.has(ReplicaOperations.PLANNED)) {
@@ -178,9 +168,9 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
         String age =
                 ReplicaState.age(
                         Math.max(0, System.currentTimeMillis() - point.epochMillis()) / 1000);
-        return "The data is that of %s, which is %s old. Later changes will be missing.\n"
+        return "The data is that of %s, which is %s old. Later changes will be missing."
                         .formatted(point.time(), age)
-                + RestorePlan.naming("recovery point", point.time())
+                + (namesPoint ? "\n" + RestorePlan.naming("recovery point", point.time()) : "")
                 + (reachable.size() >= 2
                         ? ""
                         : "\n%s node of %s is reachable. %s"
@@ -209,12 +199,15 @@ record Promote(Nodes nodes, Replicas replicas, SiteKeeper keeper, Restore restor
     private static CommandFailed hasReturned(ReplicaMove move, Call call) {
         String owner = Objects.requireNonNull(move.promotion()).owner();
         return new CommandFailed(Code.CONFLICT, "the application has returned to " + owner)
-                .advise("complete that with %s", "safekit replica failback -m " + call.module());
+                .advise(
+                        "complete that with %s or, if the application does not start there, first run %s",
+                        "safekit replica failback -m " + call.module(),
+                        "safekit -H %s stop -m %s".formatted(owner, call.module()));
     }
 
-    private String address(ReplicaPlan plan) throws IOException, CommandFailed {
+    private static String address(Site site, ReplicaPlan plan) throws IOException, CommandFailed {
         return plan.addresses().isEmpty()
-                ? nodes.address(plan.node())
+                ? site.nodes().address(plan.node())
                 : String.join(", ", plan.addresses());
     }
 }

@@ -9,10 +9,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
+import safekit.api.replica.ReplicaStore;
 import safekit.core.diagnostics.notification.SharedTargets;
 import safekit.core.diagnostics.status.ReplicaVerdict;
+import safekit.core.ha.site.StartGate;
+import safekit.core.replication.replica.DrillResult;
 import safekit.core.replication.replica.Promotion;
+import safekit.core.replication.replica.RecoveryPoint;
+import safekit.core.replication.replica.ReplicaOptions;
 import safekit.core.replication.replica.ReplicaPlan;
+import safekit.core.replication.replica.ScrubResult;
+import safekit.core.web.SharedState;
 import safekit.linux.mount.MountOptions;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.admin.platform.store.SharedEntries;
@@ -23,6 +30,10 @@ record Replicas(SharedEntries entries) {
      * Unlike a removal, a new value also overrides a promotion that this node has never heard of.
      */
     private static final String ENDED = "ended ";
+
+    private static final int MAX_MARKS = 20;
+
+    public record Marks(List<ReplicaStore.Mark> all) {}
 
     /** None while the entries are unreadable, which status reports. */
     List<ReplicaVerdict> all() throws IOException {
@@ -75,8 +86,69 @@ record Replicas(SharedEntries entries) {
     void setPlan(String module, @Nullable ReplicaPlan plan) throws IOException {
         entries.put(key(module, "plan"), plan == null ? null : Json.write(plan));
         if (plan == null) {
-            setMountOptions(module, MountOptions.NONE);
+            for (String name : List.of("options", "drill", "scrub", "marks", "mount")) {
+                entries.put(key(module, name), null);
+            }
         }
+    }
+
+    ReplicaOptions options(String module) throws IOException {
+        return Objects.requireNonNullElse(
+                read(ReplicaOptions.class, module, "options"), ReplicaOptions.DEFAULTS);
+    }
+
+    void setOptions(String module, ReplicaOptions options) throws IOException {
+        entries.put(
+                key(module, "options"),
+                options.equals(ReplicaOptions.DEFAULTS) ? null : Json.write(options));
+    }
+
+    @Nullable DrillResult drill(String module) throws IOException {
+        return read(DrillResult.class, module, "drill");
+    }
+
+    void setDrill(String module, DrillResult result) throws IOException {
+        entries.put(key(module, "drill"), Json.write(result));
+    }
+
+    ScrubResult scrub(String module) throws IOException {
+        return Objects.requireNonNullElse(
+                read(ScrubResult.class, module, "scrub"), ScrubResult.NONE);
+    }
+
+    void setScrub(String module, ScrubResult result) throws IOException {
+        entries.put(key(module, "scrub"), Json.write(result));
+    }
+
+    /** The newest first. */
+    List<ReplicaStore.Mark> marks(String module) throws IOException {
+        Marks marks = read(Marks.class, module, "marks");
+        return marks == null ? List.of() : marks.all();
+    }
+
+    void mark(String module, String kind) throws IOException {
+        var all = new ArrayList<>(marks(module));
+        all.addFirst(new ReplicaStore.Mark(kind, RecoveryPoint.timeOf(System.currentTimeMillis())));
+        entries.put(
+                key(module, "marks"),
+                Json.write(new Marks(all.stream().limit(MAX_MARKS).toList())));
+    }
+
+    StartGate gate(String module) throws IOException {
+        return new StartGate(promotion(module), soleCopy(module), Set.of());
+    }
+
+    /** The record of a promotion or of its end, with its version. */
+    SharedState.Entry promotionEntry(String module) throws IOException {
+        return Objects.requireNonNullElse(
+                entries.entry(key(module, "promotion")), new SharedState.Entry(0, null));
+    }
+
+    /** Records a promotion with this version, so that any later record overrides it. */
+    void adoptPromotion(Promotion promotion, long version) throws IOException {
+        entries.adopt(
+                key(promotion.plan().module(), "promotion"),
+                new SharedState.Entry(version, Json.write(promotion)));
     }
 
     MountOptions mountOptions(String module) throws IOException {
@@ -98,15 +170,13 @@ record Replicas(SharedEntries entries) {
                 promotion == null ? ENDED + Instant.now() : Json.write(promotion));
     }
 
-    /**
-     * The node to which a failback has returned while its peer was unreachable, until that peer
-     * knows it.
-     */
+    /** The node to which a failback has returned, until its peer has given up its data. */
     @Nullable String soleCopy(String module) throws IOException {
         return entries.all().get(key(module, "sole"));
     }
 
     void setSoleCopy(String module, @Nullable String node) throws IOException {
+        entries.put(key(module, "sole"), null); // The same value would keep its old version.
         entries.put(key(module, "sole"), node);
     }
 

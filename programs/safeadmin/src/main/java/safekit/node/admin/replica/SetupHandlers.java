@@ -6,8 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Parameter;
@@ -18,10 +20,14 @@ import safekit.core.config.IpAddress;
 import safekit.core.config.module.Macro;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.address.LocalAddress;
+import safekit.core.config.module.replication.Schedule;
+import safekit.core.diagnostics.message.CommandText;
+import safekit.core.diagnostics.problem.Problem;
 import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.replica.FeedStatus;
 import safekit.core.replication.replica.PointTimes;
 import safekit.core.replication.replica.RecoveryPoint;
+import safekit.core.replication.replica.ReplicaOptions;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.file.FileTree;
@@ -43,7 +49,8 @@ import safekit.node.script.Scripts;
 import safekit.node.setup.ActiveConfig;
 
 /** Adds, changes and removes a replica, and manages its store. */
-record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mirrors) {
+record SetupHandlers(
+        Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mirrors, Fitness fitness) {
     private static final Duration PREPARE_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
 
@@ -66,13 +73,20 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
     }
 
     private void add(Call call) throws IOException, CommandFailed {
+        ReplicaOptions options = options(call);
+        ReplicaPlan before = replicas.find(call.module());
+        if (before != null
+                && (replicas.promotion(call.module()) != null
+                        || before.node().equals(nodes.own()))) {
+            changeStore(before, options, call);
+            return;
+        }
         ModuleHome module = nodes.context().configured(call);
         ModuleConfig config = ActiveConfig.read(module);
         CommandFailed.require(
                 !config.directories().isEmpty() && SiteModule.planOf(module) == null,
                 "only a mirror with replicated directories can have a replica");
-        replicas.requireNotPromoted(module.name());
-        ReplicaPlan before = replicas.find(module.name());
+
         ReplicaPlan wanted = planned(before, module, call);
         check(wanted, module, config);
         if (before == null) {
@@ -84,7 +98,7 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
                         call.environment());
         var feed = new Feed(nodes, module);
         feed.packConfiguration();
-        ReplicaStore store = prepareThere(wanted, config, call);
+        ReplicaStore store = prepareThere(wanted, owners(config), call);
         ReplicaPlan plan = wanted.in(FileTree.parent(Path.of(store.path())).toString());
         long data = before == null ? new RestoreFiles(mirrors, call).size().allocated() : 0;
         if (2 * data > store.totalBytes()) {
@@ -93,14 +107,10 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
                             .formatted(store.totalBytes() >> 20, data >> 20));
         }
         replicas.setPlan(module.name(), plan);
+        replicas.setOptions(module.name(), options);
         replicas.entries().distribute(call);
-        call.step(
-                "%s keeps the replica of %s in %s, which has %d MiB"
-                        .formatted(
-                                plan.node(),
-                                plan.module(),
-                                store.path(),
-                                store.totalBytes() >> 20));
+        report(plan, store, call);
+        warnIfUnfit(plan, call);
         if (nodes.context().states().of(plan.module()).isReady()) {
             feed.sendTo(plan.node(), plan.port(), plan);
         }
@@ -111,6 +121,76 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
             call.warnWithLabel("the replica is not receiving yet: " + feed.status().error());
         }
         call.step("Follow it with: safekit replica list -m " + plan.module());
+    }
+
+    /** Needs no node of the pair, and so also works after a promotion. */
+    private void changeStore(ReplicaPlan plan, ReplicaOptions options, Call call)
+            throws IOException, CommandFailed {
+        if (!call.get(ReplicaOperations.NODE).strip().equals(plan.node())
+                || Stream.of(
+                                ReplicaOperations.STORE,
+                                ReplicaOperations.ADDRESSES,
+                                ReplicaOperations.MACROS,
+                                ReplicaOperations.COMPRESSION,
+                                ReplicaOperations.BANDWIDTH,
+                                ReplicaOperations.KEEP_HOURS)
+                        .anyMatch(call::has)) {
+            replicas.requireNotPromoted(plan.module());
+            throw CommandFailed.invalid(
+                    "on the replica, only --size, --boot-wait, --drill and --scrub-days can be changed: run this on a node of the pair");
+        }
+        ReplicaStore store = prepareThere(plan, List.of(), call);
+        replicas.setOptions(plan.module(), options);
+        report(plan, store, call);
+    }
+
+    private static void report(ReplicaPlan plan, ReplicaStore store, Call call) {
+        call.step(
+                "%s keeps the replica of %s in %s, which has %d MiB"
+                        .formatted(
+                                plan.node(),
+                                plan.module(),
+                                store.path(),
+                                store.totalBytes() >> 20));
+    }
+
+    private void warnIfUnfit(ReplicaPlan plan, Call call) throws IOException, CommandFailed {
+        for (Problem each : fitness.compare(plan)) {
+            call.warnWithLabel(
+                    "%s. %s\nRun there: %s"
+                            .formatted(
+                                    each.what(),
+                                    each.cause(),
+                                    each.remedies().getFirst().command()));
+        }
+    }
+
+    private ReplicaOptions options(Call call) throws IOException, CommandFailed {
+        ReplicaOptions old = replicas.options(call.module());
+        String wait =
+                given(
+                                call,
+                                ReplicaOperations.BOOT_WAIT,
+                                old.bootWait() == null ? "forever" : "" + old.bootWaitSeconds())
+                        .strip()
+                        .toLowerCase(Locale.ROOT);
+        CommandFailed.require(
+                wait.matches("forever|\\d{1,7}"),
+                "--boot-wait must be a number of seconds, or forever");
+        String drill =
+                given(call, ReplicaOperations.SCHEDULE, old.drill())
+                        .strip()
+                        .replaceFirst("(?i)^off$", "");
+        String problem = drill.isEmpty() ? null : new Schedule(drill).problem();
+        CommandFailed.require(
+                problem == null,
+                "--drill must be off, a time such as 03:30, or five crontab fields: " + problem);
+        int days = given(call, ReplicaOperations.SCRUB_DAYS, old.scrubDays());
+        CommandFailed.require(days >= 0 && days <= 366, "--scrub-days must be between 0 and 366");
+        return new ReplicaOptions(
+                wait.equals("forever") ? ReplicaOptions.FOR_EVER : Integer.parseInt(wait),
+                drill,
+                days);
     }
 
     private ReplicaPlan planned(@Nullable ReplicaPlan before, ModuleHome module, Call call)
@@ -251,9 +331,8 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
         return owners;
     }
 
-    private ReplicaStore prepareThere(ReplicaPlan plan, ModuleConfig config, Call call)
+    private ReplicaStore prepareThere(ReplicaPlan plan, List<String> owners, Call call)
             throws IOException, CommandFailed {
-        List<String> owners = owners(config);
         var request =
                 ReplicaOperations.PREPARE
                         .arguments()
@@ -279,7 +358,9 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
         Integer size = call.find(ReplicaOperations.SIZE);
         CommandFailed.require(size == null || size >= 1, "--size must be at least 1");
         new SiteModule(nodes, plan).requireFreeName();
-        for (String address : plan.addresses()) {
+        // A promoted replica has its virtual IP addresses.
+        for (String address :
+                replicas.promotion(plan.module()) == null ? plan.addresses() : List.<String>of()) {
             requireLocalNetwork(Objects.requireNonNull(IpAddress.parse(address)));
         }
         requireSameUids(wanted.owners);
@@ -323,18 +404,23 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
                             "%s has the uid %s there, but %s in the data"
                                     .formatted(name, here.output().strip(), uid))
                     .advise(
-                            "see \"Making uids and gids equal\" in the manual's page on the health check");
+                            "on that node, run %s",
+                            "safekit -r setids "
+                                    + CommandText.shellWord("user:" + name + ":" + uid));
         }
     }
 
-    private static ReplicaStore describe(ReplicaPlan plan) throws IOException {
+    private ReplicaStore describe(ReplicaPlan plan) throws IOException {
         PointStore store = StoreVolume.of(plan).open();
-        VolumeSpace space = VolumeSpace.of(store.root());
+        VolumeSpace space = store.space();
+        List<RecoveryPoint> points = store.points();
         return new ReplicaStore(
                 store.root().toString(),
                 space.totalBytes(),
                 space.freeBytes(),
-                store.points().stream().map(RecoveryPoint::time).toList());
+                points.stream().map(RecoveryPoint::time).toList(),
+                points.stream().filter(RecoveryPoint::isKept).map(RecoveryPoint::time).toList(),
+                replicas.marks(plan.module()));
     }
 
     private void remove(Call call) throws IOException, CommandFailed {
@@ -391,10 +477,24 @@ record SetupHandlers(Nodes nodes, Replicas replicas, SiteKeeper site, Mirrors mi
     }
 
     void prune(ReplicaPlan plan, Call call) throws IOException, CommandFailed {
-        long limit = PointChoice.past(call.get(ReplicaOperations.BEFORE)).toEpochMilli();
+        CommandFailed.require(
+                call.has(ReplicaOperations.BEFORE) || call.has(ReplicaOperations.KEPT),
+                "replica prune needs --before or --kept");
         PointStore store = StoreVolume.of(plan).open();
-        List<RecoveryPoint> old =
-                PointTimes.before(limit, store.points(), System.currentTimeMillis());
+        List<RecoveryPoint> points = store.points();
+        var old = new ArrayList<RecoveryPoint>();
+        if (call.has(ReplicaOperations.BEFORE)) {
+            long limit = PointChoice.past(call.get(ReplicaOperations.BEFORE)).toEpochMilli();
+            PointTimes.before(limit, points, System.currentTimeMillis()).stream()
+                    .filter(each -> !each.isKept())
+                    .forEach(old::add);
+        }
+        if (call.has(ReplicaOperations.KEPT)) {
+            points.stream().skip(1).filter(RecoveryPoint::isKept).forEach(old::add);
+            if (!points.isEmpty() && points.getFirst().isKept()) {
+                call.warnWithLabel("the newest point stays, until the pair has sent a later one");
+            }
+        }
         for (RecoveryPoint each : old) {
             store.delete(each);
         }

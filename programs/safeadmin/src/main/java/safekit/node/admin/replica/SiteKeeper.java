@@ -47,6 +47,8 @@ final class SiteKeeper {
 
     private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
 
+    private final Map<String, Object> monitors = new ConcurrentHashMap<>();
+
     /** The modules whose site module belongs to a drill, and whether that drill must end. */
     private final Map<String, AtomicBoolean> drills = new ConcurrentHashMap<>();
 
@@ -152,10 +154,14 @@ final class SiteKeeper {
 
     /** Does nothing while a command on another thread is working on the replica. */
     void reconcile(ReplicaPlan known) throws IOException, CommandFailed {
-        ReentrantLock lock = lockOf(known.module());
+        unlessBusy(known.module(), () -> apply(known));
+    }
+
+    void unlessBusy(String module, ExclusiveWork work) throws IOException, CommandFailed {
+        ReentrantLock lock = lockOf(module);
         if (lock.tryLock()) {
             try {
-                apply(known);
+                work.run();
             } finally {
                 lock.unlock();
             }
@@ -167,6 +173,7 @@ final class SiteKeeper {
         if (replicas.promotion(module) != null) {
             receivers.stop(module);
             updateStartBlock(known);
+            StoreVolume.of(known).open().deleteStalePins();
             return;
         }
         var site = new SiteModule(nodes, known);
@@ -192,7 +199,7 @@ final class SiteKeeper {
                 new Receivers.Order(plan, null, nodes.localAddress(), plan.port(), nodes.keyId()));
     }
 
-    /** No recovery point is added or deleted until the next {@link #reconcile}. */
+    /** The caller has the lock, so no recovery point is added or deleted until it releases that. */
     void stopReceiving(String module) throws IOException {
         receivers.stop(module);
     }
@@ -201,7 +208,13 @@ final class SiteKeeper {
      * The site module may start only while this node owns the application, and has mounted its
      * data.
      */
-    synchronized void updateStartBlock(ReplicaPlan plan) throws IOException {
+    void updateStartBlock(ReplicaPlan plan) throws IOException {
+        synchronized (monitors.computeIfAbsent(plan.module(), _ -> new Object())) {
+            mountOrBlock(plan);
+        }
+    }
+
+    private void mountOrBlock(ReplicaPlan plan) throws IOException {
         var site = new SiteModule(nodes, plan);
         if (!site.isConfigured()) {
             return;
@@ -212,7 +225,7 @@ final class SiteKeeper {
             Path data = StoreVolume.of(plan).open().promoted();
             if (promotion != null && Files.exists(data)) {
                 site.mount(data, replicas.mountOptions(plan.module()));
-                mayStart = !promotion.returned();
+                mayStart = replicas.gate(plan.module()).admitsReplica();
             }
         } finally {
             if (mayStart) {

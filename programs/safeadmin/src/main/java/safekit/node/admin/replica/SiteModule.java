@@ -14,11 +14,14 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.MaintenanceOperations;
 import safekit.api.catalog.ModuleOperations;
 import safekit.core.config.Parsed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
+import safekit.core.config.module.replication.Rfs;
 import safekit.core.config.xml.XmlBytes;
+import safekit.core.diagnostics.problem.Problem;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.core.replication.replica.SiteConfig;
 import safekit.linux.file.DurableFile;
@@ -27,6 +30,8 @@ import safekit.linux.mount.MountCalls;
 import safekit.linux.mount.MountOptions;
 import safekit.linux.mount.MountTable;
 import safekit.node.admin.config.archive.ModuleArchive;
+import safekit.node.admin.files.FilesFeature;
+import safekit.node.admin.platform.link.NodeSession;
 import safekit.node.admin.platform.module.ChangeRecord;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.Modules;
@@ -42,6 +47,8 @@ import safekit.node.home.ModuleHome;
  */
 record SiteModule(Nodes nodes, ReplicaPlan plan) {
     private static final System.Logger LOG = System.getLogger(SiteModule.class.getName());
+
+    private static final int MAX_OUTPUT_LINES = 10;
 
     /** The plan that this module was installed for; null for an ordinary module. */
     static @Nullable ReplicaPlan planOf(ModuleHome module) throws IOException {
@@ -84,7 +91,7 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
      * Installs the configuration of a recovery point. If the same one is installed, it stays,
      * because the administrator may have corrected it.
      */
-    void install(Path tree, Call call) throws IOException, CommandFailed {
+    void install(Path tree, FilesFeature files, Call call) throws IOException, CommandFailed {
         requireFreeName();
 
         // A store of an earlier release may be below a directory of another account.
@@ -94,6 +101,34 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
             }
             installArchive(directory.path().resolve(plan.module() + ".safe"), call);
         }
+        installFiles(tree, files, call);
+    }
+
+    /**
+     * Installs the synced files of a recovery point, such as units, without which nothing starts.
+     */
+    void installFiles(Path tree, FilesFeature files, Call call) throws IOException, CommandFailed {
+        Rfs rfs = edited(call).replication();
+        Path store = rfs.fileStore().map(Path::of).orElse(null);
+        if (store != null) {
+            for (Problem each :
+                    files.of(store)
+                            .sync(
+                                    name(),
+                                    Path.of(tree.toString(), store.toString()),
+                                    false,
+                                    rfs.localPaths())) {
+                call.warnWithLabel(
+                        "%s keeps its own %s. %s"
+                                .formatted(plan.node(), each.subject().item(), each.cause()));
+            }
+        }
+    }
+
+    private ModuleConfig edited(Call call) throws IOException, CommandFailed {
+        return read(
+                usable(XmlBytes.decode("userconfig.xml", Files.readAllBytes(home().userconfig()))),
+                call.environment());
     }
 
     private void installArchive(Path archive, Call call) throws IOException, CommandFailed {
@@ -161,14 +196,7 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
         if (isConfigured()) {
             return;
         }
-        for (Path directory :
-                FreedDirectories.of(
-                        read(
-                                usable(
-                                        XmlBytes.decode(
-                                                "userconfig.xml",
-                                                Files.readAllBytes(home().userconfig()))),
-                                call.environment()))) {
+        for (Path directory : FreedDirectories.of(edited(call))) {
             new ChangeRecord(home()).createDirectories(directory);
         }
         String peer =
@@ -181,7 +209,17 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
                         .forModule(name())
                         .with(ModuleOperations.PEER, peer)
                         .with(ModuleOperations.FORCE, true);
-        String _ = nodes.context().client().local(call.caller().user()).call(call.request(config));
+        var output = new StringBuilder();
+        try (NodeSession session = nodes.context().client().local(call.caller().user())) {
+            session.call(call.request(config), each -> output.append(each.text()));
+        } catch (CommandFailed failed) {
+            List<String> lines = output.toString().strip().lines().toList();
+            throw failed.because(
+                    String.join(
+                            "\n",
+                            lines.subList(
+                                    Math.max(0, lines.size() - MAX_OUTPUT_LINES), lines.size())));
+        }
     }
 
     /**
@@ -238,8 +276,37 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
         new Marker(home().moved()).set(null);
     }
 
-    /** Returns when the application is ready. */
+    /** Returns when the start scripts have run. An application that has failed gets a new start. */
     void start() throws IOException, CommandFailed {
+        if (withoutApplication().read() != null) {
+            nodes.stop(nodes.own(), name());
+            nodes.run(nodes.own(), MaintenanceOperations.MAINTENANCE_OFF.forModule(name()));
+            withoutApplication().set(null);
+        } else if (new ServingCheck(nodes.context(), name()).hasFailed()) {
+            nodes.stop(nodes.own(), name());
+        }
+        startModule();
+    }
+
+    /**
+     * Lets the module send its data. If the application does not run, it is left out, as in a
+     * repair.
+     */
+    void serve() throws IOException, CommandFailed {
+        if (!nodes.context().states().of(name()).state().serves()
+                || new ServingCheck(nodes.context(), name()).hasFailed()) {
+            nodes.stop(nodes.own(), name());
+            withoutApplication().set("");
+            nodes.run(nodes.own(), MaintenanceOperations.REPAIR_NODE.forModule(name()));
+            startModule();
+        }
+    }
+
+    private Marker withoutApplication() {
+        return new Marker(home().userVar().resolve("replica.repair"));
+    }
+
+    private void startModule() throws IOException, CommandFailed {
         if (!nodes.context().runs(name())) {
             nodes.run(nodes.own(), ControlOperations.PRIM.forModule(name()));
         }

@@ -2,9 +2,10 @@
  * A mirror's third copy at another site (docs/design/replica.md).
  *
  * <p>Commands change the records in {@code Replicas}, which all nodes share. On each node, {@code
- * PairKeeper} and {@code SiteKeeper} then make the processes and files match those records. {@code
- * SetupHandlers}, {@code PointTransfer}, {@code Promote} and {@code Failback} are the commands, and
- * {@code SiteModule} is the module that runs the application on the replica.
+ * PairKeeper}, {@code SiteKeeper} and {@code StoreCare} then make the processes and files match
+ * those records, and {@code PairGate} and {@code BootWait} keep the old site from starting. {@code
+ * Promote} and {@code Failback} plan a move, {@code MoveRun} follows it, and the classes named
+ * {@code Steps} carry out its steps. {@code SiteModule} runs the application on the replica.
  */
 @NullMarked
 package safekit.node.admin.replica;

@@ -92,9 +92,12 @@ public final class FreedDirectories {
 
     private static void unmark(Path directory) throws IOException {
         try (LowerTree tree = LowerTree.open(directory)) {
-            int result = LowerFile.removeExtended(tree.descriptor(), DirectoryMark.NAME);
-            if (result < 0 && result != -Errno.ENODATA && result != -Errno.EOPNOTSUPP) {
-                throw new IOException(directory + ": our mark cannot be removed: errno " + -result);
+            for (byte[] name : List.of(DirectoryMark.NAME, DirectoryMark.RECEIPT)) {
+                int result = LowerFile.removeExtended(tree.descriptor(), name);
+                if (result < 0 && result != -Errno.ENODATA && result != -Errno.EOPNOTSUPP) {
+                    throw new IOException(
+                            directory + ": our mark cannot be removed: errno " + -result);
+                }
             }
         } catch (PinnedPath.UntrustedLink _) {
             // The link leads to another directory than the one that was replicated.

@@ -50,7 +50,7 @@ public final class Call implements ForwardingReporter {
     }
 
     /** A call of another operation, as a step of this one. */
-    Call nested(Arguments<?> other) {
+    public Call nested(Arguments<?> other) {
         return new Call(
                 other.with(Common.USER, author()), caller, directory, environment, reporter);
     }

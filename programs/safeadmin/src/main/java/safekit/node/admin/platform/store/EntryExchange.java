@@ -108,6 +108,10 @@ final class EntryExchange implements AutoCloseable {
         return failures;
     }
 
+    boolean exchangeWith(String node) throws IOException {
+        return exchangeWith(List.of(node), peers.members()).isEmpty();
+    }
+
     void distribute(Reporter reporter) throws IOException {
         SharedState before = store.state();
         Map<String, String> failures = exchangeWithAll();

@@ -62,6 +62,24 @@ public final class SharedEntries implements AutoCloseable {
         changed();
     }
 
+    /** An entry with its version; null if it never had a value. */
+    public SharedState.@Nullable Entry entry(String key) throws IOException {
+        return store.state().entries().get(key);
+    }
+
+    /** See {@link SharedState#with(String, SharedState.Entry)}. */
+    public void adopt(String key, SharedState.Entry entry) throws IOException {
+        SharedState before = store.state();
+        if (!store.update(state -> state.with(key, entry)).equals(before)) {
+            changed();
+        }
+    }
+
+    /** Returns whether the entries could be exchanged with this node. */
+    public boolean exchangeWith(String node) throws IOException {
+        return exchange.exchangeWith(node);
+    }
+
     /** Exchanges the entries with all nodes now, and warns about each node that is not reached. */
     public void distribute(Reporter reporter) throws IOException {
         exchange.distribute(reporter);

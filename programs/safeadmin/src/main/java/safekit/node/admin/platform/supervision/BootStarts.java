@@ -12,6 +12,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.mirror.ModuleCommand;
@@ -29,6 +30,7 @@ import safekit.node.store.ExitCode;
 public final class BootStarts {
     private static final System.Logger LOG = System.getLogger(BootStarts.class.getName());
     private static final long RETRY_SECONDS = 10;
+    private static final long DELAY_MILLIS = 200;
     private static final String WITH_MACHINE = "starts with the machine\n";
     private static final String RAN = "ran when safeadmin ended\n";
 
@@ -36,18 +38,22 @@ public final class BootStarts {
     private final Supervisor supervisor;
     private final ScheduledExecutorService scheduler;
     private final Consumer<String> beforeStart;
+    private final Predicate<String> isDelayed;
 
     /** The command for each module that still has to start. */
     private final Map<String, ModuleCommand> pending = new TreeMap<>();
 
     /**
      * @param beforeStart is called with each module before it starts, and may wait
+     * @param isDelayed whether a start with the machine has to wait
      */
     public BootStarts(
             Modules modules,
             Supervisor supervisor,
             ScheduledExecutorService scheduler,
-            Consumer<String> beforeStart) {
+            Consumer<String> beforeStart,
+            Predicate<String> isDelayed) {
+        this.isDelayed = isDelayed;
         this.beforeStart = beforeStart;
         this.modules = modules;
         this.supervisor = supervisor;
@@ -136,6 +142,11 @@ public final class BootStarts {
         return pending.containsKey(module);
     }
 
+    /** Whether it has to start with the machine, and nobody has started it meanwhile. */
+    public synchronized boolean awaitsFirstStart(String module) {
+        return ModuleCommand.WITH_MACHINE.equals(pending.get(module)) && !supervisor.runs(module);
+    }
+
     /** Called when somebody stops the module. After this it no longer starts by itself. */
     public synchronized void cancel(ModuleHome module) throws IOException {
         pending.remove(module.name());
@@ -156,7 +167,10 @@ public final class BootStarts {
 
     /** A failed start is retried, because a full disk or another command can block it for long. */
     private void start(String name) {
-        if (awaits(name)) {
+        if (awaitsFirstStart(name) && isDelayed.test(name)) {
+            Future<?> _ =
+                    scheduler.schedule(() -> start(name), DELAY_MILLIS, TimeUnit.MILLISECONDS);
+        } else if (awaits(name)) {
             prepare(name);
             startNow(name);
         }

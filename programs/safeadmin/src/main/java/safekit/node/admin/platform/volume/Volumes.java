@@ -79,6 +79,19 @@ public final class Volumes {
         return List.copyOf(wrong);
     }
 
+    /** The mount points that held a directory at the last start, and are not mounted now. */
+    public List<String> unmounted() {
+        return stored.entrySet().stream()
+                .filter(
+                        each ->
+                                current.containsKey(each.getKey())
+                                        && current.get(each.getKey()).mountPoint().length()
+                                                < each.getValue().mountPoint().length())
+                .map(each -> each.getValue().mountPoint())
+                .distinct()
+                .toList();
+    }
+
     /** Whether this directory holds the module's data, as far as that can be known. */
     public boolean isRight(Path directory) {
         return wrong.stream().noneMatch(each -> Path.of(each.directory()).equals(directory));
@@ -166,7 +179,7 @@ public final class Volumes {
         DurableFile.write(file(module), text.toString());
     }
 
-    private static Path file(ModuleHome module) {
+    public static Path file(ModuleHome module) {
         return module.userVar().resolve("volumes");
     }
 }

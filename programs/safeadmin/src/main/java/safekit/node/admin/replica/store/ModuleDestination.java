@@ -3,6 +3,7 @@ package safekit.node.admin.replica.store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import safekit.core.config.module.replication.ReplicatedDirectory;
@@ -50,6 +51,11 @@ final class ModuleDestination implements Destination {
                 CatchUp.of(offer.base() != ReplicaLog.NONE, offer.source() == lastSource)
                         == CatchUp.CONTINUE;
         lastSource = offer.source();
+        Receipt receipt = Objects.requireNonNull(Receipt.read(module));
+        Optional<Path> other = receipt.misplaced(module);
+        if (other.isPresent()) {
+            throw new IOException(Receipt.explain(other.get()));
+        }
         return ReplicatedDirectories.open(rfs.directories(), rfs.acl(), trace)
                 .asCopy(
                         isIncremental,

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.core.protocol.wire.ReplicaSignal;
 import safekit.core.replication.replica.CatchUp;
@@ -15,23 +16,28 @@ import safekit.core.replication.replica.RecoveryPoint;
 import safekit.core.replication.replica.ReplicaLog;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
-import safekit.linux.file.VolumeSpace;
 import safekit.node.admin.platform.module.OptionalFiles;
+import safekit.node.admin.platform.operation.Json;
 import safekit.replication.ReplicatedDirectories;
 import safekit.replication.replica.Destination;
 
-/** Receives into the working copy of a store, and keeps its history of recovery points. */
+/** Receives into the working copy of a store, and adds its recovery points. */
 public final class PointDestination implements Destination {
+    /** btrfs stores an attribute in one tree node, which has 16 KiB with its headers. */
+    private static final int MAX_ATTRIBUTE_BYTES = 16_228;
+
     private final PointStore store;
     private final String module;
-    private final int keepHours;
+    private volatile @Nullable Skipped lastSkipped;
     private volatile long lastSource;
     private Bytes storedConfiguration = Bytes.NONE;
 
-    public PointDestination(PointStore store, String module, int keepHours) {
+    /** An extended attribute that the store lacks, and its file on the pair. */
+    public record Skipped(String path, String attribute) {}
+
+    public PointDestination(PointStore store, String module) {
         this.store = store;
         this.module = module;
-        this.keepHours = keepHours;
     }
 
     @Override
@@ -40,7 +46,10 @@ public final class PointDestination implements Destination {
                 store.points().stream()
                         .filter(each -> each.id() == offer.base() && each.id() != ReplicaLog.NONE)
                         .findFirst();
-        CatchUp catchUp = CatchUp.of(base.isPresent(), offer.source() == lastSource);
+        CatchUp catchUp =
+                CatchUp.of(
+                        base.isPresent() && Files.notExists(store.compareAll()),
+                        offer.source() == lastSource);
         lastSource = 0;
         if (catchUp == CatchUp.ROLL_BACK) {
             store.rollBack(base.orElseThrow());
@@ -94,6 +103,7 @@ public final class PointDestination implements Destination {
             storedConfiguration = configuration;
         }
         store.addPoint(store.work(), point.epochMillis(), point.id());
+        Files.deleteIfExists(store.compareAll());
     }
 
     @Override
@@ -101,22 +111,25 @@ public final class PointDestination implements Destination {
         lastSource = 0;
     }
 
-    void thin() throws IOException {
-        for (RecoveryPoint each : PointRetention.expired(store.points(), keepHours, space())) {
-            store.delete(each);
-        }
-    }
-
     @Override
     public void requireSpace() throws IOException {
-        if (space() == PointRetention.Space.FULL) {
+        if (store.fill() == PointRetention.Space.FULL) {
             throw new IOException(
                     "its store is full. Enlarge it, or delete recovery points with safekit replica prune");
         }
     }
 
-    private PointRetention.Space space() throws IOException {
-        VolumeSpace space = VolumeSpace.of(store.root());
-        return PointRetention.Space.of(space.totalBytes(), space.freeBytes());
+    @Override
+    public int maxAttributeBytes() {
+        return MAX_ATTRIBUTE_BYTES;
+    }
+
+    @Override
+    public void skipped(String path, String attribute) throws IOException {
+        var skipped = new Skipped(path, attribute);
+        if (!skipped.equals(lastSkipped)) {
+            DurableFile.write(store.skipped(), Json.write(skipped));
+            lastSkipped = skipped;
+        }
     }
 }

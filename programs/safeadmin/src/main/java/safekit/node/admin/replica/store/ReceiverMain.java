@@ -11,9 +11,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import safekit.core.replication.replica.PointRetention;
 import safekit.core.replication.replica.ReplicaPlan;
-import safekit.linux.concurrent.PeriodicTask;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
@@ -74,11 +72,7 @@ public final class ReceiverMain {
                 };
         Destination destination;
         if (order.failback() == null) {
-            destination =
-                    thinned(
-                            new PointDestination(
-                                    StoreVolume.of(plan).open(), plan.module(), plan.keepHours()),
-                            trace);
+            destination = new PointDestination(StoreVolume.of(plan).open(), plan.module());
         } else {
             ModuleHome module = home.module(plan.module());
             SqliteLibrary.prepare(module.userVar().resolve("native"));
@@ -91,21 +85,5 @@ public final class ReceiverMain {
                                 plan.module(), address, ActiveCluster.read(home).requiredKey()),
                         destination,
                         trace);
-    }
-
-    private static PointDestination thinned(PointDestination points, Consumer<String> trace) {
-        new PeriodicTask(
-                        "replica thins",
-                        PointRetention.INTERVAL.multipliedBy(6),
-                        () -> {
-                            try {
-                                points.thin();
-                            } catch (IOException e) {
-                                trace.accept(
-                                        "old recovery points are not deleted: " + e.getMessage());
-                            }
-                        })
-                .start();
-        return points;
     }
 }

@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import safekit.core.replication.replica.Promotion;
 import safekit.core.replication.replica.ReplicaPlan;
@@ -24,7 +24,10 @@ public final class Receivers {
     private static final Duration POLL = Duration.ofMillis(20);
 
     private final Home home;
-    private final Map<String, Running> running = new HashMap<>();
+    private final Map<String, Running> running = new ConcurrentHashMap<>();
+
+    /** One for each module, because the disk of another one may hang. */
+    private final Map<String, Object> monitors = new ConcurrentHashMap<>();
 
     /**
      * @param failback null to receive into the store, else into the module's directories
@@ -40,8 +43,18 @@ public final class Receivers {
     }
 
     /** Returns when a process is listening as ordered. */
-    public synchronized void ensure(Order order) throws IOException {
+    public void ensure(Order order) throws IOException {
         String module = order.plan().module();
+        synchronized (monitorOf(module)) {
+            start(module, order);
+        }
+    }
+
+    private Object monitorOf(String module) {
+        return monitors.computeIfAbsent(module, _ -> new Object());
+    }
+
+    private void start(String module, Order order) throws IOException {
         Running before = running.get(module);
         if (before != null && before.order.equals(order) && before.process.isAlive()) {
             return;
@@ -74,16 +87,18 @@ public final class Receivers {
     }
 
     /** Returns when the process has ended. A receiver may be killed at any time. */
-    public synchronized void stop(String module) throws IOException {
-        Running found = running.get(module);
-        if (found != null) {
-            found.process.destroyForcibly();
-            if (!Poll.until(TIMEOUT, POLL, () -> !found.process.isAlive())) {
-                throw new IOException(
-                        "its receiver (process %d) does not end, so a disk may hang"
-                                .formatted(found.process.pid()));
+    public void stop(String module) throws IOException {
+        synchronized (monitorOf(module)) {
+            Running found = running.get(module);
+            if (found != null) {
+                found.process.destroyForcibly();
+                if (!Poll.until(TIMEOUT, POLL, () -> !found.process.isAlive())) {
+                    throw new IOException(
+                            "its receiver (process %d) does not end, so a disk may hang"
+                                    .formatted(found.process.pid()));
+                }
+                running.remove(module);
             }
-            running.remove(module);
         }
     }
 }

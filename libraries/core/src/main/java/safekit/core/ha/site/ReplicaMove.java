@@ -1,20 +1,37 @@
-package safekit.core.diagnostics.status;
+package safekit.core.ha.site;
 
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.ModuleState;
+import safekit.core.diagnostics.status.Condition;
 import safekit.core.replication.replica.Promotion;
 
 /**
- * Decides how the application moves between a pair and its replica.
+ * What a node sees of both sites, and which {@link Move} follows from that.
  *
  * @param pair the module's condition on each reachable node of the pair
  * @param promotion null while the pair owns the application
+ * @param removed empty, except in the simulator
  */
-public record ReplicaMove(Map<String, Condition> pair, @Nullable Promotion promotion) {
+public record ReplicaMove(
+        Map<String, Condition> pair, @Nullable Promotion promotion, Set<MoveRule> removed) {
+    public ReplicaMove(Map<String, Condition> pair, @Nullable Promotion promotion) {
+        this(pair, promotion, Set.of());
+    }
+
+    boolean obeys(MoveRule rule) {
+        return !removed.contains(rule);
+    }
+
+    /** The reachable nodes of the pair other than this one. */
+    public List<String> others(String node) {
+        return pair.keySet().stream().filter(each -> !each.equals(node)).toList();
+    }
+
     /** What {@code replica promote} would do. */
     public enum Kind {
         /** The primary hands the application over, and nothing is lost. */
@@ -90,7 +107,8 @@ public record ReplicaMove(Map<String, Condition> pair, @Nullable Promotion promo
     /** Whether the peer of a failback's receiver may have continued with the old data. */
     public boolean peerMayHaveDiverged() {
         Promotion current = Objects.requireNonNull(promotion);
-        return !current.lossless() || pair.keySet().stream().allMatch(current.receiver()::equals);
+        return !current.lossless()
+                || (others(current.receiver()).isEmpty() && obeys(MoveRule.UNSEEN_PEER_LOSES_IDS));
     }
 
     /**
@@ -105,9 +123,13 @@ public record ReplicaMove(Map<String, Condition> pair, @Nullable Promotion promo
                 || condition.copy() == Condition.Copy.MIXED) {
             return Rejoin.STAY_STOPPED;
         }
-        boolean hasSteppedDown = condition.copy() == Condition.Copy.OLD;
+        boolean hasSteppedDown =
+                condition.copy() == Condition.Copy.OLD && obeys(MoveRule.STOPPED_OWNER_RESTARTS);
         return switch (condition.end()) {
-            case RUNS -> condition.isReady() ? Rejoin.RESYNC : Rejoin.RESTART_OWNER;
+            case RUNS ->
+                    condition.isReady() || !obeys(MoveRule.WAITING_OWNER_RESTARTS)
+                            ? Rejoin.RESYNC
+                            : Rejoin.RESTART_OWNER;
             case BY_ITSELF -> hasSteppedDown ? Rejoin.RESTART_OWNER : Rejoin.STAY_STOPPED;
             case ORDERED, NEVER_RAN -> Rejoin.STAY_STOPPED;
         };

@@ -1,4 +1,4 @@
-package safekit.core.diagnostics.status;
+package safekit.core.ha.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,9 +10,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
+import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Condition.Copy;
-import safekit.core.diagnostics.status.ReplicaMove.Kind;
-import safekit.core.diagnostics.status.ReplicaMove.Rejoin;
+import safekit.core.ha.site.ReplicaMove.Kind;
+import safekit.core.ha.site.ReplicaMove.Rejoin;
 import safekit.core.replication.replica.Promotion;
 import safekit.core.replication.replica.ReplicaPlan;
 

@@ -1,0 +1,31 @@
+package safekit.node.admin.backup;
+
+import java.io.IOException;
+import safekit.api.CommandFailed;
+import safekit.core.replication.backup.BackupProgress;
+import safekit.node.admin.restore.Mirrors;
+import safekit.node.admin.restore.PromotedCopies;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.Reporter;
+
+/**
+ * The module whose backups a command means, as this node has it.
+ *
+ * @param home on a promoted replica, that of the module which runs in its place
+ */
+record LocalModule(String name, ModuleHome home) {
+    static LocalModule of(String name, Mirrors mirrors, PromotedCopies promoted)
+            throws IOException, CommandFailed {
+        ModuleHome site = promoted.siteOf(name);
+        return new LocalModule(name, site == null ? mirrors.home(name) : site);
+    }
+
+    boolean isPromoted() {
+        return !home.name().equals(name);
+    }
+
+    Restic restic(BackupStore.Settings settings, BackupProgress progress, Reporter reporter)
+            throws IOException, CommandFailed {
+        return new Restic(name, home, settings, progress, reporter);
+    }
+}
