@@ -414,4 +414,9 @@ public final class Scripts {
     private static String attribute(ScriptCall call) {
         return call.timeout() == ScriptCall.Timeout.NICE ? "nicestoptimeout" : "forcestoptimeout";
     }
+
+    /** Needs no disk, and is current as soon as a script has ended. */
+    public List<Problem> failedStarts() {
+        return List.copyOf(failedStarts.values());
+    }
 }

@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
@@ -109,6 +110,12 @@ final class Requests {
                     answer.complete(Answer.ok(pulseReply()));
                 }
                 case "cluster" -> module.cluster().read(why -> answer.complete(Answer.of(why)));
+                case "failed-starts" ->
+                        answer.complete(
+                                Answer.ok(
+                                        parts.scripts().failedStarts().stream()
+                                                .map(each -> ProblemCodec.print(each) + "\n")
+                                                .collect(Collectors.joining())));
                 case "state" -> answer.complete(Answer.ok(parts.board().print()));
                 case "get" -> answer.complete(value(parts.board(), word(words, 1)));
                 case "set" -> answer.complete(set(words));

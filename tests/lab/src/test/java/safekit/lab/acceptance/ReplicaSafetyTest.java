@@ -54,7 +54,7 @@ class ReplicaSafetyTest extends WithReplica {
         sh(replica, "sed -i '2i exit 1' safekit/private/modules/notes-replica/bin/start_prim");
 
         assertThat(attempt(replica, "promote").exit()).isOne();
-        awaitProblem(node1, "REPLICA_MOVE_INTERRUPTED");
+        awaitProblem(node1, "START_SCRIPT_FAILED");
         failBack();
         assertThat(content(node1)).isEqualTo("promoted");
     }
@@ -127,7 +127,7 @@ class ReplicaSafetyTest extends WithReplica {
         String time = write(replica, "promoted");
         sh(
                 replica,
-                "RESTIC_PASSWORD=secret safekit/safekit backup set -m notes --repository $PWD/backups");
+                "RESTIC_PASSWORD=secret safekit/safekit backup set $PWD/backups -m notes");
         sh(replica, "safekit/safekit backup now -m notes");
         write(replica, "damaged");
         assertThat(restored("--at " + time)).isEqualTo("promoted");

@@ -35,6 +35,7 @@ class MoveSimulationTest {
         "PAIR_ASKS_AT_BOOT, 104, two owners"
     })
     void a_removed_rule_is_noticed(MoveRule removed, long seed, String violation) {
+        assertThat(MoveSimulation.run(seed, Set.of())).isEmpty();
         // The seed only saves time. A change of the model may need another one.
         assertThat(
                         MoveSimulation.run(seed, Set.of(removed))

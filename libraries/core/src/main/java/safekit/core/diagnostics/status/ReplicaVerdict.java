@@ -125,14 +125,7 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
             problems.add(
                     plan.problem(ProblemCode.REPLICA_WITHOUT_PAIR)
                             .fixedBy(
-                                    all.stream()
-                                                            .filter(
-                                                                    each ->
-                                                                            each.plan()
-                                                                                    .node()
-                                                                                    .equals(self))
-                                                            .count()
-                                                    == 1
+                                    !areSeveralAllLost(self, all, lines)
                                             ? List.of(one.when("when.siteLost"))
                                             : List.of(
                                                     Fix.on(self, "safekit replica promote-all")
@@ -230,6 +223,18 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
                                                     : fix("failback"))
                                             .when("when.pairBack")));
         }
+    }
+
+    private static boolean areSeveralAllLost(
+            String self, List<ReplicaVerdict> all, List<Verdict.Line> lines) {
+        List<String> modules =
+                all.stream()
+                        .map(ReplicaVerdict::plan)
+                        .filter(each -> each.node().equals(self))
+                        .map(ReplicaPlan::module)
+                        .toList();
+        return modules.size() > 1
+                && lines.stream().noneMatch(line -> modules.contains(line.module()));
     }
 
     private static boolean has(List<Problem> problems, String module, Predicate<ProblemCode> kind) {

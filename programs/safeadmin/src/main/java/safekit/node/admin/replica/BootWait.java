@@ -16,12 +16,14 @@ import safekit.core.config.module.network.Heart;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.ReplicaVerdict;
 import safekit.core.ha.site.StartGate;
+import safekit.core.replication.replica.Promotion;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.supervision.BootStarts;
+import safekit.node.cluster.Cluster;
 import safekit.node.setup.PairFile;
 
 /**
@@ -65,7 +67,7 @@ final class BootWait {
 
     boolean delays(String module) throws IOException {
         ReplicaPlan plan = replicas.entries().isReadable() ? replicas.find(module) : null;
-        if (plan == null || replicas.promotion(module) != null) {
+        if (plan == null || isOwnedElsewhere(module)) {
             Optional.ofNullable(waits.get(module)).ifPresent(wait -> wait.isOver = true);
             return false;
         }
@@ -78,6 +80,13 @@ final class BootWait {
             wait.isOver = true;
         }
         return !wait.isOver;
+    }
+
+    /** The start gate refuses then. The receiver of a failback may have lost it again. */
+    private boolean isOwnedElsewhere(String module) throws IOException {
+        Promotion promotion = replicas.promotion(module);
+        Cluster cluster = nodes.context().cluster().current();
+        return promotion != null && cluster != null && !promotion.owner().equals(cluster.ownNode());
     }
 
     /** Each question has its thread, because a node that is off does not answer at once. */
@@ -136,7 +145,7 @@ final class BootWait {
             return false;
         }
         if (arbiter.isBucket()) {
-            return new BucketNotice(replicas, module).fetch();
+            return new BucketNotice(nodes, replicas, module).fetch();
         }
         String _ =
                 nodes.context()

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.diagnostics.notification.SharedTargets;
 import safekit.core.replication.replica.Promotion;
-import safekit.core.replication.replica.ReplicaPlan;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.bucket.Bucket;
 import safekit.node.bucket.LockLocation;
@@ -16,11 +19,13 @@ import safekit.node.bucket.LockLocation;
  * arbiter node does. The copy has an earlier version than the record itself, so anything that the
  * replica has recorded overrides it.
  */
-record BucketNotice(Replicas replicas, String module) {
+record BucketNotice(Nodes nodes, Replicas replicas, String module) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** Its plan lacks the values of the macros. */
-    public record Notice(long version, Promotion promotion) {}
+    /**
+     * @param promotion without the values of its macros; null when it has ended
+     */
+    public record Notice(long version, @Nullable Promotion promotion) {}
 
     private Optional<LockLocation> location() throws IOException {
         return replicas.entries().all().entrySet().stream()
@@ -33,42 +38,58 @@ record BucketNotice(Replicas replicas, String module) {
         return lock.objectName() + ".promoted";
     }
 
-    /** Writes the present promotion, or removes one that has ended. */
-    void publish() throws IOException {
+    /** The access key need not be allowed to delete. */
+    void publish() throws IOException, CommandFailed {
         LockLocation lock = location().orElse(null);
         if (lock == null) {
             return;
         }
         Promotion promotion = replicas.promotion(module);
+        String json =
+                Json.write(
+                        new Notice(
+                                replicas.promotionEntry(module).version() - 1,
+                                promotion == null ? null : promotion.masked()));
         try (var bucket = new Bucket(lock.url(), lock.access(), TIMEOUT)) {
-            bucket.delete(name(lock));
-            if (promotion != null
-                    && !bucket.replace(
-                            name(lock),
-                            null,
-                            Json.write(
-                                    new Notice(
-                                            replicas.promotionEntry(module).version() - 1,
-                                            promotion.masked())))) {
+            Bucket.Content before = bucket.get(name(lock));
+            if (!bucket.replace(
+                    name(lock),
+                    before != null && lock.unquotedEtags() ? before.withUnquotedEtag() : before,
+                    signature(lock, json) + "\n" + json)) {
                 throw new IOException("another node is writing " + name(lock));
             }
         }
     }
 
-    /** Adopts a promotion that the bucket has. Returns false if the module has no bucket. */
-    boolean fetch() throws IOException {
+    /** The bucket's owner must not be able to name the application's. */
+    private String signature(LockLocation lock, String json) throws IOException, CommandFailed {
+        byte[] key = nodes.context().cluster().required().key().bytes();
+        if (key == null) {
+            throw new IOException("the cluster has no key");
+        }
+        return new HmacUtils(HmacAlgorithms.HMAC_SHA_256, key).hmacHex(name(lock) + "\n" + json);
+    }
+
+    /** Adopts a promotion that the bucket has. Returns whether it has given a valid answer. */
+    boolean fetch() throws IOException, CommandFailed {
         LockLocation lock = location().orElse(null);
         if (lock == null) {
             return false;
         }
+        Bucket.Content content;
         try (var bucket = new Bucket(lock.url(), lock.access(), TIMEOUT)) {
-            Bucket.Content content = bucket.get(name(lock));
-            Notice notice = content == null ? null : Json.read(Notice.class, content.text());
-            ReplicaPlan plan = replicas.find(module);
-            // Only these nodes' own plan says where files are stored.
-            if (notice != null && plan != null && notice.promotion().plan().equals(plan.masked())) {
-                replicas.adoptPromotion(notice.promotion(), notice.version());
-            }
+            content = bucket.get(name(lock));
+        }
+        if (content == null) {
+            return true;
+        }
+        String[] lines = content.text().split("\n", 2);
+        if (lines.length < 2 || !lines[0].equals(signature(lock, lines[1]))) {
+            return false;
+        }
+        Notice notice = Json.read(Notice.class, lines[1]);
+        if (notice.promotion() != null) {
+            replicas.adoptPromotion(notice.promotion(), notice.version());
         }
         return true;
     }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ReplicaOperations;
@@ -58,8 +59,15 @@ record MoveHandlers(Site site, Moves moves) {
                                         .with(
                                                 ReplicaOperations.SKIP_DRILL,
                                                 call.has(ReplicaOperations.SKIP_DRILL))),
-                (plan, own) -> Promote.plan(site, plan, own, false),
+                (plan, own) -> Promote.plan(site, plan, withoutTimeIfPromoted(own), false),
                 call);
+    }
+
+    /** So that the same command completes one that has failed for some modules. */
+    private Call withoutTimeIfPromoted(Call call) throws IOException {
+        return site.replicas().promotion(call.module()) == null
+                ? call
+                : call.nested(call.arguments().with(ReplicaOperations.AT, null));
     }
 
     private void failbackAll(Call call) throws IOException, CommandFailed {
@@ -120,17 +128,23 @@ record MoveHandlers(Site site, Moves moves) {
     }
 
     /** From the pair's configurations, because those of this site lack the module checkers. */
-    private static List<String> startOrder(List<ReplicaPlan> plans)
-            throws IOException, CommandFailed {
+    private static List<String> startOrder(List<ReplicaPlan> plans) {
         var needs = new ArrayList<StartOrder.Needs>();
         for (ReplicaPlan plan : plans) {
-            ModuleConfig config =
-                    PointTransfer.config(StoreVolume.of(plan).open().newest(), plan.module());
+            ModuleConfig config = pairsConfig(plan);
             needs.add(
                     config == null
                             ? new StartOrder.Needs(plan.module(), List.of(), Duration.ZERO)
                             : StartOrder.Needs.of(plan.module(), config));
         }
         return StartOrder.of(needs);
+    }
+
+    private static @Nullable ModuleConfig pairsConfig(ReplicaPlan plan) {
+        try {
+            return PointTransfer.config(StoreVolume.of(plan).open().newest(), plan.module());
+        } catch (IOException | CommandFailed _) {
+            return null; // The plan of that module reports this.
+        }
     }
 }

@@ -2,12 +2,10 @@ package safekit.node.admin.replica;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.SequencedMap;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -48,34 +46,57 @@ record Moves(Site site, ProblemBoard board) {
      */
     void run(SequencedMap<ReplicaPlan, Call> calls, Planner planner, Call call)
             throws IOException, CommandFailed {
-        locked(
-                List.copyOf(calls.keySet()),
-                () -> {
-                    var moves = new LinkedHashMap<String, Planned>();
-                    for (var each : calls.entrySet()) {
-                        moves.put(
-                                each.getKey().module(),
-                                planner.plan(each.getKey(), each.getValue()));
-                    }
-                    if (call.has(Common.DRY_RUN)) {
-                        call.step(describe(moves));
-                        return;
-                    }
-                    CommandFailed.require(
-                            call.has(ChangeOperations.YES),
-                            "this moves the application: read the plan with --dry-run, then agree with --yes");
-                    calls.keySet()
-                            .forEach(
-                                    plan ->
-                                            board.raise(
-                                                    key(plan),
-                                                    plan.problem(ProblemCode.REPLICA_MOVING)));
-                    try {
-                        carryOut(moves, call);
-                    } finally {
-                        calls.keySet().forEach(plan -> board.clear(key(plan)));
-                    }
-                });
+        locked(List.copyOf(calls.keySet()), () -> runLocked(calls, planner, call));
+    }
+
+    private void runLocked(SequencedMap<ReplicaPlan, Call> calls, Planner planner, Call call)
+            throws IOException, CommandFailed {
+        var urgent = new LinkedHashMap<String, Planned>();
+        var planned = new LinkedHashMap<String, Planned>();
+        var failures = new LinkedHashMap<String, CommandFailed>();
+        for (var each : calls.entrySet()) {
+            String module = each.getKey().module();
+            attempt(
+                    module,
+                    failures,
+                    () -> {
+                        Planned move = planner.plan(each.getKey(), each.getValue());
+                        (move.isUrgent() ? urgent : planned).put(module, move);
+                    });
+        }
+        if (!failures.isEmpty()) {
+            skip(planned.keySet(), call);
+            planned.clear();
+        }
+        if (urgent.isEmpty() && planned.isEmpty()) {
+            fail(failures, call);
+        }
+        if (call.has(Common.DRY_RUN)) {
+            var all = new LinkedHashMap<>(urgent);
+            all.putAll(planned);
+            call.step(
+                    calls.size() == 1
+                            ? all.firstEntry().getValue().description()
+                            : describe(all, failures));
+            return;
+        }
+        CommandFailed.require(
+                call.has(ChangeOperations.YES),
+                "this moves the application: read the plan with --dry-run, then agree with --yes");
+        calls.keySet()
+                .forEach(plan -> board.raise(key(plan), plan.problem(ProblemCode.REPLICA_MOVING)));
+        try {
+            for (var each : urgent.entrySet()) {
+                carryOut(
+                        new LinkedHashMap<>(Map.of(each.getKey(), each.getValue())),
+                        failures,
+                        call);
+            }
+            carryOut(planned, failures, call);
+        } finally {
+            calls.keySet().forEach(plan -> board.clear(key(plan)));
+        }
+        fail(failures, call);
     }
 
     private static String key(ReplicaPlan plan) {
@@ -94,10 +115,8 @@ record Moves(Site site, ProblemBoard board) {
         }
     }
 
-    private static String describe(SequencedMap<String, Planned> moves) {
-        if (moves.size() == 1) {
-            return moves.firstEntry().getValue().description();
-        }
+    private static String describe(
+            SequencedMap<String, Planned> moves, Map<String, CommandFailed> failures) {
         var lines = new ArrayList<String>();
         if (moves.values().stream()
                 .allMatch(each -> each.description().startsWith(ReplicaOperations.LOSSLESS_PLAN))) {
@@ -113,58 +132,69 @@ record Moves(Site site, ProblemBoard board) {
                                         + module
                                         + ":\n"
                                         + each.description().indent(2).stripTrailing()));
+        failures.forEach(
+                (module, each) ->
+                        lines.add("\n%s is left out: %s".formatted(module, each.sentence())));
         return String.join("\n", lines);
     }
 
     /**
-     * A failure leaves the modules that have not moved yet where they are, unless they are urgent.
+     * All are stopped before the first one starts. After a failure, no further one leaves its site.
      */
-    private static void carryOut(SequencedMap<String, Planned> moves, Call call)
-            throws IOException, CommandFailed {
-        var runs = new HashMap<String, MoveRun>();
-        var failures = new LinkedHashMap<String, CommandFailed>();
-        var skipped = new ArrayList<String>();
-        for (Step.Action milestone : List.of(Step.Action.PREPARED, Step.Action.HANDED_OVER)) {
-            for (var each :
-                    (milestone == Step.Action.PREPARED ? moves : moves.reversed()).entrySet()) {
-                String module = each.getKey();
-                if (failures.containsKey(module) || skipped.contains(module)) {
-                    continue;
-                }
-                if (!failures.isEmpty() && !each.getValue().isUrgent()) {
-                    skipped.add(module);
-                    Optional.ofNullable(runs.remove(module)).ifPresent(MoveRun::abort);
-                    continue;
-                }
-                attempt(
-                        module,
-                        failures,
-                        () -> {
-                            if (!runs.containsKey(module)) {
-                                runs.put(module, each.getValue().begin());
-                            }
-                            Objects.requireNonNull(runs.get(module)).until(milestone);
-                        });
-            }
-        }
+    private static void carryOut(
+            SequencedMap<String, Planned> moves, Map<String, CommandFailed> failures, Call call)
+            throws IOException {
+        var runs = new LinkedHashMap<String, MoveRun>();
+        var moved = new LinkedHashMap<String, MoveRun>();
+        boolean proceeds = true;
         for (var each : moves.entrySet()) {
-            if (!failures.containsKey(each.getKey()) && !skipped.contains(each.getKey())) {
-                attempt(
-                        each.getKey(),
-                        failures,
-                        () -> {
-                            Objects.requireNonNull(runs.get(each.getKey())).complete();
-                            each.getValue().reportSuccess();
-                        });
+            proceeds =
+                    proceeds
+                            && attempt(
+                                    each.getKey(),
+                                    failures,
+                                    () -> {
+                                        MoveRun run = each.getValue().begin();
+                                        run.until(Step.Action.PREPARED);
+                                        runs.put(each.getKey(), run);
+                                    });
+        }
+        for (var each : runs.reversed().entrySet()) {
+            proceeds =
+                    proceeds
+                            && attempt(
+                                    each.getKey(),
+                                    failures,
+                                    () -> each.getValue().until(Step.Action.HANDED_OVER));
+            if (proceeds) {
+                moved.putFirst(each.getKey(), each.getValue());
+            } else {
+                each.getValue().abort();
             }
         }
-        for (String module : failures.keySet()) {
-            Objects.requireNonNull(moves.get(module)).reportFailure();
+        var skipped = new ArrayList<String>();
+        for (var each : moves.entrySet()) {
+            MoveRun run = moved.get(each.getKey());
+            if (run != null && attempt(each.getKey(), failures, run::complete)) {
+                attempt(each.getKey(), failures, each.getValue()::reportSuccess);
+            } else if (failures.containsKey(each.getKey())) {
+                each.getValue().reportFailure();
+            } else {
+                skipped.add(each.getKey());
+            }
         }
-        if (!skipped.isEmpty()) {
+        skip(skipped, call);
+    }
+
+    private static void skip(Collection<String> modules, Call call) {
+        if (!modules.isEmpty()) {
             call.warn(
-                    "Not moved, because another module has failed: " + String.join(", ", skipped));
+                    "Not moved, because another module has failed: " + String.join(", ", modules));
         }
+    }
+
+    private static void fail(SequencedMap<String, CommandFailed> failures, Call call)
+            throws CommandFailed {
         if (!failures.isEmpty()) {
             CommandFailed last = failures.pollLastEntry().getValue();
             failures.values().forEach(each -> call.warn("Error: " + each.sentence()));
@@ -172,15 +202,18 @@ record Moves(Site site, ProblemBoard board) {
         }
     }
 
-    private static void attempt(
+    /** Returns whether the work has succeeded. */
+    private static boolean attempt(
             String module, Map<String, CommandFailed> failures, ExclusiveWork work) {
         try {
             work.run();
+            return true;
         } catch (CommandFailed failed) {
             failures.put(module, failed);
         } catch (IOException e) {
             failures.put(
                     module, new CommandFailed(Code.FAILED, module + ": " + Failures.reason(e)));
         }
+        return false;
     }
 }

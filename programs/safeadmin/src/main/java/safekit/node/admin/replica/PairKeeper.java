@@ -121,9 +121,9 @@ final class PairKeeper {
         return ReplicaVerdict.lag(plan, status, servingSince.computeIfAbsent(name, _ -> now), now);
     }
 
-    private void askBucket(String module) {
+    private void askBucket(String module) throws CommandFailed {
         try {
-            boolean _ = new BucketNotice(replicas, module).fetch();
+            boolean _ = new BucketNotice(nodes, replicas, module).fetch();
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "status reports the bucket of {0}: {1}", module, e);
         }
@@ -211,6 +211,15 @@ final class PairKeeper {
         long now = System.currentTimeMillis();
         replicas.requireNotPromoted(name);
         var sites = new ReplicaMove(nodes.conditions(name), null);
+        // The plan may be from before a long drill.
+        ReplicaState feed = state(call);
+        if (!feed.state().equals("streaming")) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "%s keeps running, because its replica is no longer up to date"
+                                    .formatted(name))
+                    .because(feed.sentence());
+        }
         follow(Move.handOver(sites, nodes.own(), replicas.required(name), now), name, call);
     }
 

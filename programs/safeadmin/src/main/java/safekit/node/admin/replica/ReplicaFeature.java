@@ -125,7 +125,11 @@ public final class ReplicaFeature implements Feature {
                                 .await(call));
         handlers.addAction(ReplicaOperations.VOUCH, bootWait::vouch);
         handlers.add(ReplicaOperations.PACKAGES, Fitness::versions);
-        handlers.addAction(ReplicaOperations.PRUNE, onReplica(locked(setup::prune)));
+        handlers.addAction(
+                ReplicaOperations.PRUNE,
+                onReplica(
+                        (plan, call) ->
+                                site.keeper().makeRoom(plan, () -> setup.prune(plan, call))));
         handlers.addAction(ReplicaOperations.DEPLOY, onReplica(locked(new Deployment(site)::run)));
         handlers.addAction(ReplicaOperations.SCRUB, onReplica(stores::scrub));
         handlers.guard(ControlOperations.PRIMFORCE, gate::force);

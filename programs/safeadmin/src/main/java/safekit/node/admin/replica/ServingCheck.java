@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.config.module.checker.Checker;
@@ -63,26 +64,51 @@ record ServingCheck(DaemonContext context, String module) {
     }
 
     /** Whether the module runs, but has given up on starting the application for now. */
-    boolean hasFailed() throws IOException {
+    boolean hasFailed() throws IOException, CommandFailed {
         return failure(problems()).isPresent();
     }
 
-    private Optional<Problem> failure(List<Problem> problems) throws IOException {
+    /** Without escalation, a script that ends with an error may have started the application. */
+    private Optional<Problem> failure(List<Problem> problems) throws IOException, CommandFailed {
         ModuleStates.SignOfLife pulse = context.states().pulse(module);
+        if (pulse == null) {
+            return Optional.empty();
+        }
+        boolean counts =
+                pulse.failing()
+                        || checkers().stream().allMatch(each -> each.kind() == Checker.Kind.CUSTOM);
         return problems.stream()
                 .filter(
                         each ->
-                                each.code() == ProblemCode.START_SCRIPT_FAILED
-                                        || each.code() == ProblemCode.APPLICATION_FAILING)
-                .filter(_ -> pulse != null && pulse.failing())
+                                counts
+                                        && (each.code() == ProblemCode.START_SCRIPT_FAILED
+                                                || each.code() == ProblemCode.APPLICATION_FAILING))
                 .findFirst();
     }
 
-    private List<Problem> problems() throws IOException {
-        return context.states().pulse(module) == null
+    /** Those that test the application, and are not only for information. */
+    private List<Checker> checkers() throws IOException, CommandFailed {
+        return context.calls().text(module, "get", "usersetting.checker").strip().equals("off")
                 ? List.of()
-                : ProblemCodec.parseAll(
-                        context.calls().text(module, "pulse").lines().skip(2).toList());
+                : context.modules().requiredConfig(module).checkers().stream()
+                        .filter(
+                                each ->
+                                        each.when() == Checker.When.PRIM
+                                                && each.action() != Checker.Action.NOACTION)
+                        .toList();
+    }
+
+    /** The pulse has a failed script only some seconds later. */
+    private List<Problem> problems() throws IOException {
+        ModuleStates.SignOfLife pulse = context.states().pulse(module);
+        if (pulse == null) {
+            return List.of();
+        }
+        String failed =
+                pulse.state().isReady() ? context.calls().text(module, "failed-starts") : "";
+        return ProblemCodec.parseAll(
+                Stream.concat(failed.lines(), context.calls().text(module, "pulse").lines().skip(2))
+                        .toList());
     }
 
     /** Empty if clients are served. */
@@ -91,23 +117,14 @@ record ServingCheck(DaemonContext context, String module) {
         if (pulse == null || !pulse.state().isReady() || !pulse.state().state().serves()) {
             return "its module is " + context.states().of(module);
         }
-        for (Checker each : context.modules().requiredConfig(module).checkers()) {
-            if (each.when() == Checker.When.PRIM) {
-                String value = context.calls().text(module, "get", each.resource()).strip();
-                // A custom checker may report only failures.
-                if (value.equals("down")
-                        || (each.kind() != Checker.Kind.CUSTOM
-                                && !value.equals("up")
-                                && checks())) {
-                    return "the checker %s is not up".formatted(each.resource());
-                }
+        for (Checker each : checkers()) {
+            String value = context.calls().text(module, "get", each.resource()).strip();
+            // A custom checker may report only failures.
+            if (each.kind() == Checker.Kind.CUSTOM ? value.equals("down") : !value.equals("up")) {
+                return "the checker %s is not up".formatted(each.resource());
             }
         }
         return pulse.failing() ? "it fails its checks" : "";
-    }
-
-    private boolean checks() throws IOException {
-        return !context.calls().text(module, "get", "usersetting.checker").strip().equals("off");
     }
 
     private CommandFailed failed(String cause) {

@@ -75,12 +75,11 @@ record SetupHandlers(
     private void add(Call call) throws IOException, CommandFailed {
         ReplicaOptions options = options(call);
         ReplicaPlan before = replicas.find(call.module());
-        if (before != null
-                && (replicas.promotion(call.module()) != null
-                        || before.node().equals(nodes.own()))) {
+        if (before != null && changesOnlyStore(before, call)) {
             changeStore(before, options, call);
             return;
         }
+        replicas.requireNotPromoted(call.module());
         ModuleHome module = nodes.context().configured(call);
         ModuleConfig config = ActiveConfig.read(module);
         CommandFailed.require(
@@ -123,25 +122,36 @@ record SetupHandlers(
         call.step("Follow it with: safekit replica list -m " + plan.module());
     }
 
-    /** Needs no node of the pair, and so also works after a promotion. */
-    private void changeStore(ReplicaPlan plan, ReplicaOptions options, Call call)
-            throws IOException, CommandFailed {
-        if (!call.get(ReplicaOperations.NODE).strip().equals(plan.node())
-                || Stream.of(
+    /** A command without any setting still creates a store that is missing. */
+    private static boolean changesOnlyStore(ReplicaPlan plan, Call call) {
+        return call.get(ReplicaOperations.NODE).strip().equals(plan.node())
+                && Stream.of(
+                                ReplicaOperations.SIZE,
+                                ReplicaOperations.BOOT_WAIT,
+                                ReplicaOperations.SCHEDULE,
+                                ReplicaOperations.SCRUB_DAYS)
+                        .anyMatch(call::has)
+                && Stream.of(
                                 ReplicaOperations.STORE,
                                 ReplicaOperations.ADDRESSES,
                                 ReplicaOperations.MACROS,
                                 ReplicaOperations.COMPRESSION,
                                 ReplicaOperations.BANDWIDTH,
                                 ReplicaOperations.KEEP_HOURS)
-                        .anyMatch(call::has)) {
-            replicas.requireNotPromoted(plan.module());
-            throw CommandFailed.invalid(
-                    "on the replica, only --size, --boot-wait, --drill and --scrub-days can be changed: run this on a node of the pair");
+                        .noneMatch(call::has);
+    }
+
+    /** Needs no node of the pair, and so also works after a promotion. */
+    private void changeStore(ReplicaPlan plan, ReplicaOptions options, Call call)
+            throws IOException, CommandFailed {
+        if (call.has(ReplicaOperations.SIZE)) {
+            report(plan, prepareThere(plan, List.of(), call), call);
         }
-        ReplicaStore store = prepareThere(plan, List.of(), call);
-        replicas.setOptions(plan.module(), options);
-        report(plan, store, call);
+        if (!options.equals(replicas.options(plan.module()))) {
+            replicas.setOptions(plan.module(), options);
+            replicas.entries().distribute(call);
+        }
+        call.step("Follow it with: safekit replica list -m " + plan.module());
     }
 
     private static void report(ReplicaPlan plan, ReplicaStore store, Call call) {
@@ -364,7 +374,7 @@ record SetupHandlers(
             requireLocalNetwork(Objects.requireNonNull(IpAddress.parse(address)));
         }
         requireSameUids(wanted.owners);
-        site.exclusively(plan.module(), () -> StoreVolume.of(plan).prepare(size));
+        site.makeRoom(plan, () -> StoreVolume.of(plan).prepare(size));
         return describe(plan);
     }
 

@@ -130,6 +130,15 @@ final class SiteKeeper {
         return preempted::get;
     }
 
+    /** Takes no lock on a promoted replica, whose failback holds it for as long as it copies. */
+    void makeRoom(ReplicaPlan plan, ExclusiveWork work) throws IOException, CommandFailed {
+        if (Files.exists(new PointStore(StoreVolume.of(plan).root()).promoted())) {
+            work.run();
+        } else {
+            exclusively(plan.module(), work);
+        }
+    }
+
     void endDrill(ReplicaPlan plan) throws IOException, CommandFailed {
         try {
             new SiteModule(nodes, plan).remove();

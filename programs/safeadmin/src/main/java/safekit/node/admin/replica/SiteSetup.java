@@ -109,8 +109,14 @@ record SiteSetup(Site site, ReplicaPlan plan, RecoveryPoint chosen) {
                                                     Code.NOT_FOUND,
                                                     "the recovery point of %s no longer exists"
                                                             .formatted(promotion.point())));
-            // The changes that the pair has not sent belong on top of this point.
-            store.promote(promotion.lossless() ? point : store.keep(point));
+            if (!promotion.lossless()) {
+                // The pair's unsent changes belong on top of the newest point, which --at leaves
+                // out.
+                RecoveryPoint newest = store.points().getFirst();
+                RecoveryPoint kept = store.keep(newest);
+                point = point.equals(newest) ? kept : point;
+            }
+            store.promote(point);
             site.replicas().mark(plan.module(), "promotion");
         }
         site.keeper().updateStartBlock(plan);

@@ -61,6 +61,8 @@ record SiteSteps(Nodes nodes, Replicas replicas, SiteKeeper keeper, SiteSetup se
             }
             case END_FEED -> feed.end();
             case STOP_FLUSHED -> {
+                // Other modules may have been copied since its own catch-up.
+                awaitCaughtUp(feed, "the pair");
                 call.step("Stopping %s on %s".formatted(site.name(), plan.node()));
                 feed.stopFlushed();
             }
@@ -96,7 +98,7 @@ record SiteSteps(Nodes nodes, Replicas replicas, SiteKeeper keeper, SiteSetup se
             }
         }
         try {
-            new BucketNotice(replicas, module).publish();
+            new BucketNotice(nodes, replicas, module).publish();
         } catch (IOException e) {
             call.warnWithLabel(
                     "the pair cannot learn of this through its bucket: " + e.getMessage());

@@ -80,17 +80,7 @@ final class StoreCare {
         }
         if (care.nextThinning.hasPassed()) {
             care.nextThinning = Deadline.after(THINNING);
-            site.keeper()
-                    .unlessBusy(
-                            module,
-                            () -> {
-                                // The point that a promotion names must stay until it has been
-                                // promoted.
-                                if (replicas.promotion(module) == null
-                                        || Files.exists(store.promoted())) {
-                                    store.thin(plan.keepHours());
-                                }
-                            });
+            thin(plan, store);
             scrubIfDue(plan, store, care);
         }
         List<RecoveryPoint> points = store.points();
@@ -115,6 +105,22 @@ final class StoreCare {
             skippedAttribute(plan, store).ifPresent(problems::add);
         }
         return problems;
+    }
+
+    /** The point that a promotion names must stay until it has been promoted. */
+    private void thin(ReplicaPlan plan, PointStore store) throws IOException, CommandFailed {
+        if (Files.exists(store.promoted())) {
+            store.thin(plan.keepHours());
+            return;
+        }
+        site.keeper()
+                .unlessBusy(
+                        plan.module(),
+                        () -> {
+                            if (replicas.promotion(plan.module()) == null) {
+                                store.thin(plan.keepHours());
+                            }
+                        });
     }
 
     /** Also during a failback, which can take days. */
