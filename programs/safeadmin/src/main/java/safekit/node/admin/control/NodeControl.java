@@ -4,29 +4,22 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Done;
 import safekit.api.Problem;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
-import safekit.api.catalog.MonitoringOperations;
 import safekit.api.control.ControlPlan;
 import safekit.api.job.JobSummary;
 import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
-import safekit.core.diagnostics.status.MemberText;
 import safekit.core.diagnostics.status.PendingImport;
 import safekit.core.protocol.local.LocalMessage.Output;
-import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.linux.concurrent.Poll;
-import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.link.NodeSession;
@@ -41,7 +34,6 @@ import safekit.node.local.Reporter;
 public record NodeControl(DaemonContext context, Call call) {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration CANCEL_CHECK = Duration.ofMillis(500);
-    private static final Duration POLL = Duration.ofMillis(20);
 
     /** How a running module of any version refuses {@code start}. */
     private static final String ALREADY_STARTED = "the module is already started";
@@ -82,9 +74,7 @@ public record NodeControl(DaemonContext context, Call call) {
     }
 
     public Member member(String node) throws IOException, CommandFailed {
-        Request request = Request.of("root", MonitoringOperations.STATUS_NODE.name());
-        String text = context.client().askText(node, request, STATUS_TIMEOUT);
-        return MemberText.parse(node, text.lines().toList());
+        return context.client().member(node, STATUS_TIMEOUT);
     }
 
     public void start(String node) throws CommandFailed {
@@ -117,7 +107,9 @@ public record NodeControl(DaemonContext context, Call call) {
             Problem problem =
                     e instanceof CommandFailed refused
                             ? refused.problem()
-                            : Problem.of(Code.FAILED, String.valueOf(e.getMessage()));
+                            : Problem.of(
+                                    Code.FAILED,
+                                    Objects.requireNonNullElse(e.getMessage(), e.toString()));
             if (problem.message().startsWith(ALREADY_STARTED)) {
                 return;
             }
@@ -142,45 +134,19 @@ public record NodeControl(DaemonContext context, Call call) {
             context.handlers().invoke(step, call.reportingTo(new Unattended(call)));
             return;
         }
-        Request request = call.request(step.with(Common.USER, call.author() + "@" + own));
-        var end = new CompletableFuture<Boolean>();
         boolean isPrim = step.operation().equals(ControlOperations.PRIM);
-        Consumer<Output> shown = isPrim ? NodeSession.relay(call) : _ -> {};
-        try {
-            await(Threads.call("command for " + node, () -> send(node, request, end, shown)));
-        } catch (CommandFailed failed) {
-            throw isPrim && failed.problem().code() == Code.CANCELLED
-                    ? primContinues(node)
-                    : failed;
-        } finally {
-            end.complete(true);
-        }
-    }
-
-    private Done send(
-            String node, Request request, CompletableFuture<?> end, Consumer<Output> shown)
-            throws IOException, CommandFailed {
-        var sessions = context.client().sessions(context.cluster().required(), NodeClient.ROOT);
-        try (NodeSession session = sessions.open(node)) {
-            session.abortOn(end).call(request, shown);
-        }
-        return new Done();
-    }
-
-    private void await(Future<Done> answer) throws IOException, CommandFailed {
         var resync = new ResyncProgress(context, call);
-        while (!call.isCancelled()) {
-            if (!Poll.until(CANCEL_CHECK, POLL, answer::isDone)) {
-                resync.update(context.states().of(call.module()));
-            } else if (answer.state() == Future.State.SUCCESS) {
-                return;
-            } else if (answer.exceptionNow() instanceof CommandFailed refused) {
-                throw refused;
-            } else {
-                throw new IOException(answer.exceptionNow());
-            }
-        }
-        throw cancelled();
+        NodeClient.Watch<CommandFailed> watch =
+                () -> {
+                    resync.update(context.states().of(call.module()));
+                    if (call.isCancelled()) {
+                        throw isPrim ? primContinues(node) : cancelled();
+                    }
+                    return true;
+                };
+        Arguments<?> request = step.with(Common.USER, call.author() + "@" + own);
+        Consumer<Output> shown = isPrim ? NodeSession.relay(call) : _ -> {};
+        context.client().within(call).runWhile(node, request, shown, CANCEL_CHECK, watch);
     }
 
     /** That node runs it as a job of its own, which can take hours with an import. */

@@ -14,7 +14,6 @@ import safekit.core.base.Substate;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Call;
 
 /**
@@ -95,8 +94,6 @@ final class ResyncProgress {
                 MonitoringOperations.GET
                         .forModule(module)
                         .with(MonitoringOperations.RESOURCE, name);
-        return context.client()
-                .askText(context.settings().peer(module), NodeClient.request(get), INTERVAL)
-                .strip();
+        return context.client().run(context.settings().peer(module), get, INTERVAL).strip();
     }
 }

@@ -155,7 +155,8 @@ public final class ComparisonMonitor {
     /** Null also for a module that has nothing to compare. */
     private @Nullable String reachablePeer(ModuleHome module, ModuleConfig config)
             throws IOException, CommandFailed {
-        return standby.peerOf(module)
+        return context.nodes()
+                .peerOf(module)
                 .filter(_ -> !config.directories().isEmpty() && !config.isSelfContained())
                 .filter(peer -> !context.members().unreachable().containsKey(peer))
                 .orElse(null);

@@ -18,13 +18,10 @@ import safekit.core.protocol.local.Refusal;
 import safekit.linux.file.FileTree;
 import safekit.linux.file.PinnedPath;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.module.EditableFiles;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.PathAccount;
 import safekit.node.admin.platform.operation.Handlers;
-import safekit.node.home.ModuleHome;
-import safekit.node.setup.PairFile;
 
 /** Compares unreplicated files with another node. */
 public record StandbyFiles(DaemonContext context) {
@@ -66,8 +63,7 @@ public record StandbyFiles(DaemonContext context) {
                                     ServiceOperations.DIGESTS
                                             .arguments()
                                             .with(ServiceOperations.FILES, part),
-                                    NodeClient::request,
-                                    NodeClient.after(TIMEOUT))
+                                    TIMEOUT)
                             .digests();
             IntStream.range(0, part.size())
                     .filter(
@@ -133,12 +129,5 @@ public record StandbyFiles(DaemonContext context) {
                         ? ("link to " + Files.readSymbolicLink(file))
                                 .getBytes(StandardCharsets.UTF_8)
                         : PinnedPath.read(file, HASHED_BYTES));
-    }
-
-    public Optional<String> peerOf(ModuleHome module) throws IOException, CommandFailed {
-        String self = context.cluster().required().ownNode();
-        return PairFile.read(module).nodes().stream()
-                .filter(node -> !node.equals(self))
-                .findFirst();
     }
 }

@@ -24,7 +24,6 @@ import safekit.core.diagnostics.problem.Impact;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Severity;
-import safekit.core.protocol.local.Refusal;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.file.DurableFile;
@@ -70,26 +69,17 @@ final class VerificationRecords implements ProblemBoard.Source {
                 quoted.substring(0, Math.min(quoted.length(), MAX_LENGTH))
                                 .replaceAll("\\p{Cc}", "?")
                         + (report.differenceCount() > MAX_QUOTED ? "; ..." : "");
-        var request = ReplicationOperations.VERIFIED.forModule(call.module());
+        var request =
+                ReplicationOperations.VERIFIED
+                        .forModule(call.module())
+                        .with(ReplicationOperations.DIFFERENCES, text.isEmpty() ? null : text);
         for (String node : context.nodes().of(context.configured(call))) {
             try {
-                var _ =
-                        context.client()
-                                .ask(
-                                        node,
-                                        text.isEmpty()
-                                                ? request
-                                                : request.with(
-                                                        ReplicationOperations.DIFFERENCES, text),
-                                        NodeClient::request,
-                                        NodeClient.after(TIMEOUT));
-            } catch (IOException | CommandFailed e) {
                 // An earlier version keeps no record.
-                if (!Refusal.UNKNOWN_OPERATION.isIn(String.valueOf(e.getMessage()))) {
-                    call.warn(
-                            "Note: %s has not stored this result: %s"
-                                    .formatted(node, e.getMessage()));
-                }
+                boolean _ = context.client().runIfKnown(node, request, TIMEOUT);
+            } catch (IOException | CommandFailed e) {
+                call.warn(
+                        "Note: %s has not stored this result: %s".formatted(node, e.getMessage()));
             }
         }
     }

@@ -5,7 +5,6 @@ import static safekit.core.diagnostics.problem.Text.phrase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
@@ -16,7 +15,6 @@ import safekit.api.catalog.DrillOperations;
 import safekit.api.drill.DrillReply;
 import safekit.core.ha.drill.DrillRefusals;
 import safekit.core.ha.drill.DrillView;
-import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.local.Refusal;
 import safekit.node.admin.drill.DrillAgent.Task;
 import safekit.node.admin.platform.link.NodeClient;
@@ -33,8 +31,7 @@ record DrillNodes(NodeClient client, String module, long id) {
     }
 
     DrillView view(String node, String afterLine) throws DrillStopped {
-        return Objects.requireNonNull(
-                ask(node, Task.VIEW, afterLine, NodeClient.after(TIMEOUT)).view());
+        return Objects.requireNonNull(ask(node, Task.VIEW, afterLine).view());
     }
 
     void run(String node, Task task, String value) throws DrillStopped {
@@ -42,20 +39,21 @@ record DrillNodes(NodeClient client, String module, long id) {
     }
 
     @Nullable String find(String node, Task task, String value) throws DrillStopped {
-        return ask(node, task, value, NodeClient.after(TIMEOUT)).finding();
+        return ask(node, task, value).finding();
     }
 
-    /** Gives up when {@code end} completes. */
-    DrillReply ask(String node, Task task, String value, CompletableFuture<?> end)
-            throws DrillStopped {
-        var arguments =
-                DrillOperations.NODE
-                        .arguments()
-                        .with(DrillOperations.TASK, task.name())
-                        .with(DrillOperations.ID, id)
-                        .with(DrillOperations.VALUE, value);
+    /** Returns the differences between the copies. That can take hours; the watch sets the pace. */
+    @Nullable String verify(String node, NodeClient.Watch<DrillStopped> watch) throws DrillStopped {
         try {
-            return client.ask(node, arguments, this::request, end);
+            return client.askWhile(node, request(Task.VERIFY, ""), Duration.ZERO, watch).finding();
+        } catch (IOException | CommandFailed e) {
+            throw failure(node, e);
+        }
+    }
+
+    private DrillReply ask(String node, Task task, String value) throws DrillStopped {
+        try {
+            return client.ask(node, request(task, value), TIMEOUT);
         } catch (IOException | CommandFailed e) {
             throw failure(node, e);
         }
@@ -65,16 +63,25 @@ record DrillNodes(NodeClient client, String module, long id) {
     void command(String node, Operation<Done> operation, @Nullable String expectedState)
             throws DrillStopped {
         String line = "%s -m %s, for drill %d".formatted(operation.name(), module, id);
-        var command = operation.arguments().with(Common.EXPECTED_STATE, expectedState);
+        var command =
+                operation
+                        .forModule(module)
+                        .with(Common.USER, AUTHOR)
+                        .with(Common.EXPECTED_STATE, expectedState);
         try {
-            client.askText(node, request(command.with(Common.COMMAND_LINE, line)), TIMEOUT);
+            client.run(node, command.with(Common.COMMAND_LINE, line), TIMEOUT);
         } catch (IOException | CommandFailed e) {
             throw failure(node, e);
         }
     }
 
-    private Request request(Arguments<?> step) {
-        return NodeClient.request(step.with(Common.MODULE, module).with(Common.USER, AUTHOR));
+    private Arguments<DrillReply> request(Task task, String value) {
+        return DrillOperations.NODE
+                .forModule(module)
+                .with(Common.USER, AUTHOR)
+                .with(DrillOperations.TASK, task.name())
+                .with(DrillOperations.ID, id)
+                .with(DrillOperations.VALUE, value);
     }
 
     private DrillStopped failure(String node, Exception cause) {

@@ -5,13 +5,10 @@ import static safekit.core.diagnostics.problem.Text.phrase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.DrillOperations;
-import safekit.api.drill.DrillReply;
 import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Problem;
@@ -27,7 +24,6 @@ import safekit.core.ha.drill.DrillView;
 import safekit.core.ha.drill.OutageLog;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
-import safekit.linux.concurrent.Threads;
 import safekit.node.admin.drill.DrillAgent.Task;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Json;
@@ -276,33 +272,21 @@ final class DrillRun {
         }
     }
 
-    /** The comparison may take hours, so it has a thread of its own and can be cancelled. */
+    /** The comparison may take hours, so the pair is watched meanwhile and it can be cancelled. */
     private void verify() throws DrillStopped {
         awaitPair(setup.primary());
         begin(DrillStep.VERIFY);
         var watch = new PairWatch(nodes, List.of());
-        var end = new CompletableFuture<Boolean>();
-        Future<DrillReply> comparison =
-                Threads.call(
-                        "drill comparison",
-                        () -> nodes.ask(setup.secondary(), Task.VERIFY, "", end));
-        try {
-            do {
-                pause(SLOW_POLL);
-                for (String node : setup.nodes()) {
-                    var _ = watch.look(node);
-                }
-            } while (!comparison.isDone());
-        } finally {
-            end.complete(true);
-        }
-        if (comparison.state() == Future.State.FAILED) {
-            if (comparison.exceptionNow() instanceof DrillStopped stopped) {
-                throw stopped;
-            }
-            throw new IllegalStateException(comparison.exceptionNow());
-        }
-        String differences = comparison.resultNow().finding();
+        String differences =
+                nodes.verify(
+                        setup.secondary(),
+                        () -> {
+                            pause(SLOW_POLL);
+                            for (String node : setup.nodes()) {
+                                var _ = watch.look(node);
+                            }
+                            return true;
+                        });
         if (differences != null) {
             Problem problem = ProblemCode.DRILL_COPIES_DIFFER.problem();
             Fix verify = Fix.on(setup.secondary(), "safekit rfsverify -m " + setup.module());

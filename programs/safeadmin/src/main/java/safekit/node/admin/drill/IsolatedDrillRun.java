@@ -22,7 +22,6 @@ import safekit.linux.mount.MountOptions;
 import safekit.node.admin.drill.sandbox.Sandbox;
 import safekit.node.admin.drill.sandbox.SandboxFiles.Progress;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.order.BackupWords;
@@ -105,8 +104,7 @@ final class IsolatedDrillRun {
                     .ask(
                             setup.primary(),
                             DrillOperations.SAMPLE.forModule(module()),
-                            NodeClient::request,
-                            NodeClient.after(CATCH_UP_TIMEOUT))
+                            CATCH_UP_TIMEOUT)
                     .sample();
         } catch (CommandFailed failed) {
             if (Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {

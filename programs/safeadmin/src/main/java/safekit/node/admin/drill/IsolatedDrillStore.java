@@ -16,10 +16,8 @@ import safekit.api.monitoring.StandbyStart;
 import safekit.core.ha.drill.Drill;
 import safekit.core.ha.drill.IsolatedDrillRecord;
 import safekit.core.ha.drill.SandboxFindings;
-import safekit.core.protocol.local.Refusal;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
@@ -114,17 +112,10 @@ public final class IsolatedDrillStore {
                         .forModule(setup.module())
                         .with(DrillOperations.VALUE, Json.write(stored));
         try {
-            context.client().askText(setup.primary(), NodeClient.request(request), TIMEOUT);
+            boolean _ = context.client().runIfKnown(setup.primary(), request, TIMEOUT);
+            shared.put(setup.module(), stored);
         } catch (IOException | CommandFailed e) {
-            if (!Refusal.UNKNOWN_OPERATION.isIn(String.valueOf(e.getMessage()))) {
-                LOG.log(
-                        System.Logger.Level.DEBUG,
-                        "{0} lacks a drill record: {1}",
-                        setup.primary(),
-                        e);
-                return;
-            }
+            LOG.log(System.Logger.Level.DEBUG, "{0} lacks a drill record: {1}", setup.primary(), e);
         }
-        shared.put(setup.module(), stored);
     }
 }

@@ -58,7 +58,6 @@ import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.script.Scripts;
 import safekit.node.setup.ActiveConfig;
-import safekit.node.setup.PairFile;
 
 /**
  * {@code safekit drill --isolated} (docs/manual/isolated-drill.md). Its job runs on either node,
@@ -158,9 +157,8 @@ final class IsolatedDrills {
         }
         String self = context.cluster().required().ownNode();
         String peer =
-                PairFile.read(context.configured(call)).nodes().stream()
-                        .filter(node -> !node.equals(self))
-                        .findFirst()
+                context.nodes()
+                        .peerOf(context.configured(call))
                         .orElseThrow(() -> new DrillStopped(DrillRefusals.unpaired(module)));
         boolean isPrimary = context.states().of(module).state() == ModuleState.PRIM;
         return setup(call, config, isPrimary ? self : peer, isPrimary ? peer : self);
@@ -202,9 +200,7 @@ final class IsolatedDrills {
         Future<DrillReply> answer =
                 Threads.call(
                         "isolated drill",
-                        () ->
-                                context.client()
-                                        .ask(setup.secondary(), request, NodeClient::request, end));
+                        () -> context.client().ask(setup.secondary(), request, end));
         try {
             int shown = 0;
             for (boolean ended = false; !ended && !answer.isDone(); Poll.pause(POLL)) {

@@ -12,12 +12,10 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ServiceOperations;
 import safekit.core.config.module.replication.Paths;
-import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.coverage.StandbyFiles;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.module.PathAccount;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.disk.PrivateFile;
@@ -85,16 +83,9 @@ public record FileTransfer(DaemonContext context) {
                     chunk = in.readNBytes(CHUNK_BYTES)) {
                 String _ =
                         context.client()
-                                .askText(
-                                        peer,
-                                        NodeClient.request(
-                                                request.with(ServiceOperations.CHUNK, chunk)),
-                                        TIMEOUT);
+                                .run(peer, request.with(ServiceOperations.CHUNK, chunk), TIMEOUT);
             }
-            return context.client()
-                    .askText(peer, NodeClient.request(request), TIMEOUT)
-                    .lines()
-                    .toList();
+            return context.client().run(peer, request, TIMEOUT).lines().toList();
         } finally {
             Files.delete(archive);
         }
@@ -131,14 +122,6 @@ public record FileTransfer(DaemonContext context) {
                         .forModule(module)
                         .with(ServiceOperations.CHOSEN, files)
                         .with(ServiceOperations.CLAIMS, claims);
-        try {
-            String _ = context.client().askText(node, NodeClient.request(request), TIMEOUT);
-            return true;
-        } catch (CommandFailed failed) {
-            if (Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
-                return false;
-            }
-            throw failed;
-        }
+        return context.client().runIfKnown(node, request, TIMEOUT);
     }
 }

@@ -210,7 +210,7 @@ public final class FilesFeature implements Feature {
     private String copyToPeer(ModuleHome module, List<String> files, boolean all, Call call)
             throws IOException, CommandFailed {
         var standby = new StandbyFiles(context);
-        String peer = standby.peerOf(module).orElse(null);
+        String peer = context.nodes().peerOf(module).orElse(null);
         if (peer == null) {
             throw new CommandFailed(
                     Code.CONFLICT, module.name() + " is not a mirror that has run on two nodes");

@@ -26,7 +26,6 @@ import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.linux.mount.StaleMounts;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.cluster.Cluster;
 import safekit.node.problem.ProblemBoard;
 
@@ -150,12 +149,12 @@ public final class BypassMonitor implements ProblemBoard.Source {
                         .with(
                                 MonitoringOperations.MESSAGE,
                                 problem.what() + ". " + problem.cause());
-        var request = NodeClient.request(arguments);
+
         Threads.start(
                 "log a bypass",
                 () -> {
                     try {
-                        String _ = context.client().askText(self, request, LOG_TIMEOUT);
+                        String _ = context.client().run(self, arguments, LOG_TIMEOUT);
                     } catch (IOException | CommandFailed failed) {
                         LOG.log(System.Logger.Level.WARNING, problem.what(), failed);
                     }

@@ -15,7 +15,6 @@ import safekit.core.diagnostics.health.Fact;
 import safekit.core.diagnostics.health.IdCorrections;
 import safekit.core.diagnostics.health.NodeFacts;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.errd.ModuleServices;
 
 /** Compares the ids that a module would need with a node that does not have it. */
@@ -65,7 +64,7 @@ public record IdComparison(DaemonContext context) {
                         .arguments()
                         .with(MonitoringOperations.USERS, keys(own, Fact.Kind.USER))
                         .with(MonitoringOperations.GROUPS, keys(own, Fact.Kind.GROUP));
-        String answer = context.client().askText(peer, NodeClient.request(lookUp), TIMEOUT);
+        String answer = context.client().run(peer, lookUp, TIMEOUT);
         var other = new NodeFacts(peer, HealthFacts.parse(answer));
         List<Fact.Gap> gaps = other.all(Fact.Gap.class);
         if (!gaps.isEmpty()) {

@@ -244,7 +244,7 @@ final class InitPlan {
                         .arguments()
                         .with(InitOperations.IDS, ids)
                         .with(InitOperations.SERVICES, String.join(",", restartable));
-        return context.client().sessions(call).call(peer, call.request(arguments));
+        return context.client().runAsCaller(peer, arguments, call);
     }
 
     List<String> lines() {

@@ -29,7 +29,6 @@ import safekit.node.admin.config.archive.Template;
 import safekit.node.admin.config.change.Change;
 import safekit.node.admin.config.change.ChangeReview;
 import safekit.node.admin.coverage.Crontabs;
-import safekit.node.admin.coverage.StandbyFiles;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.errd.ModuleServices;
@@ -159,7 +158,7 @@ public record ServiceChanges(DaemonContext context, Call call) {
     }
 
     private String requirePrimary(ModuleHome module) throws IOException, CommandFailed {
-        Optional<String> peer = new StandbyFiles(context).peerOf(module);
+        Optional<String> peer = context.nodes().peerOf(module);
         if (peer.isEmpty() || !context.states().of(module.name()).state().serves()) {
             throw new CommandFailed(
                             Code.CONFLICT,

@@ -99,7 +99,7 @@ public final class StartOffer {
             for (String node : answers.nodes(context.cluster().required())) {
                 // The drill must find the synced files. Status reports those that do not arrive.
                 if (!answers.preparation().files().isEmpty()) {
-                    String _ = context.client().sessions(call).call(node, call.request(sync));
+                    String _ = context.client().runAsCaller(node, sync, call);
                 }
             }
             DrillReport report =

@@ -6,10 +6,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
-import safekit.api.catalog.MonitoringOperations;
 import safekit.core.diagnostics.status.Member;
-import safekit.core.diagnostics.status.MemberText;
-import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.TimedTasks;
 
@@ -35,17 +32,16 @@ public final class CurrentMembers {
      * version, or the cluster may have no key.
      */
     public Map<String, Member> ask(Collection<String> nodes) {
-        var request = Request.of("root", MonitoringOperations.STATUS_NODE.name());
-        var asked = new TreeMap<String, TimedTasks.Running<String>>();
+
+        var asked = new TreeMap<String, TimedTasks.Running<Member>>();
         for (String node : nodes) {
-            asked.put(
-                    node, tasks.start(node, TIMEOUT, () -> client.askText(node, request, TIMEOUT)));
+            asked.put(node, tasks.start(node, TIMEOUT, () -> client.member(node, TIMEOUT)));
         }
         var members = new TreeMap<String, Member>();
         asked.forEach(
                 (node, answer) -> {
                     try {
-                        members.put(node, MemberText.parse(node, answer.await().lines().toList()));
+                        members.put(node, answer.await());
                     } catch (IOException | TimeoutException e) {
                         LOG.log(System.Logger.Level.DEBUG, "status of {0}: {1}", node, e);
                     }

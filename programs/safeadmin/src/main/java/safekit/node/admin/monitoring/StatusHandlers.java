@@ -38,7 +38,6 @@ import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.process.Program;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
@@ -185,13 +184,7 @@ public final class StatusHandlers {
                     .await(
                             Threads.call(
                                     query.name(),
-                                    () ->
-                                            context.client()
-                                                    .ask(
-                                                            node,
-                                                            request,
-                                                            NodeClient::request,
-                                                            NodeClient.after(DETAILS_TIMEOUT))));
+                                    () -> context.client().ask(node, request, DETAILS_TIMEOUT)));
         } catch (IOException | ExecutionException | TimeoutException e) {
             System.getLogger(StatusHandlers.class.getName())
                     .log(System.Logger.Level.DEBUG, query.name() + " has failed", e);

@@ -62,7 +62,6 @@ record SenderHandlers(Home home, SenderService service, NodeClient client) {
                 client.askAll(
                         otherNodes(),
                         NotificationOperations.NODE_STATUS.arguments(),
-                        NodeClient::request,
                         STATUS_TIMEOUT,
                         SenderHandlers::unknown);
         return Stream.concat(Stream.of(service.status()), others.get().stream()).toList();
@@ -96,7 +95,6 @@ record SenderHandlers(Home home, SenderService service, NodeClient client) {
                 client.askAll(
                         otherNodes(),
                         question.with(NotificationOperations.ANY_NAME, name),
-                        NodeClient::request,
                         Tools.TIMEOUT.plusSeconds(10),
                         (node, e) -> new TestReport.OfNode(List.of(new Attempt(node, "", why(e)))));
         var attempts = new ArrayList<>(testHere(call).attempts());

@@ -4,19 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import safekit.api.Arguments;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Problem.Code;
-import safekit.api.Result;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.ReleaseOperations;
 import safekit.api.release.ReleaseFacts;
 import safekit.core.protocol.local.Refusal;
 import safekit.linux.concurrent.Deadline;
-import safekit.linux.concurrent.Poll;
-import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Call;
@@ -26,6 +20,10 @@ import safekit.node.admin.release.ReleaseFeature.Task;
 public record ReleaseNodes(DaemonContext context, String module, Call call) {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(50);
+
+    private interface Question<R> {
+        R ask(NodeClient client) throws IOException, CommandFailed;
+    }
 
     /**
      * Gives the record of init to the nodes that lack it, because any of them may be the last one.
@@ -49,11 +47,13 @@ public record ReleaseNodes(DaemonContext context, String module, Call call) {
     }
 
     ReleaseFacts facts(String node) throws CommandFailed {
-        return ask(node, ReleaseOperations.FACTS.arguments(), NodeClient.after(TIMEOUT));
+        return ask(
+                node,
+                client -> client.ask(node, ReleaseOperations.FACTS.forModule(module), TIMEOUT));
     }
 
     void switchOver(String node) throws CommandFailed {
-        ask(node, ControlOperations.SWAP.arguments(), NodeClient.after(TIMEOUT));
+        ask(node, client -> client.ask(node, ControlOperations.SWAP.forModule(module), TIMEOUT));
     }
 
     /**
@@ -63,7 +63,7 @@ public record ReleaseNodes(DaemonContext context, String module, Call call) {
     String run(String node, Task task, String value) throws CommandFailed {
         var step =
                 ReleaseOperations.STEP
-                        .arguments()
+                        .forModule(module)
                         .with(ReleaseOperations.TASK, task.name())
                         .with(ReleaseOperations.VALUE, value)
                         .with(
@@ -72,36 +72,21 @@ public record ReleaseNodes(DaemonContext context, String module, Call call) {
                                         && call.has(ReleaseOperations.KEEP_SETTINGS));
         boolean isRemote = !node.equals(context.cluster().required().ownNode());
         Deadline grace = Deadline.after(TIMEOUT);
-        var end = new CompletableFuture<Boolean>();
-        Threads.start(
-                "release on " + node,
-                () -> {
-                    Poll.until(
-                            Deadline.UNLIMITED,
-                            POLL,
-                            () ->
-                                    end.isDone()
-                                            || call.isCancelled()
-                                            || (isRemote
-                                                    && grace.hasPassed()
-                                                    && context.members().isDown(node)));
-                    end.complete(true);
-                });
-        try {
-            return ask(node, step, end).text();
-        } finally {
-            end.complete(true);
-        }
+        NodeClient.Watch<CommandFailed> watch =
+                () ->
+                        !call.isCancelled()
+                                && !(isRemote
+                                        && grace.hasPassed()
+                                        && context.members().isDown(node));
+        return ask(node, client -> client.askWhile(node, step, POLL, watch)).text();
     }
 
-    private <R extends Record & Result> R ask(
-            String node, Arguments<R> request, CompletableFuture<?> end) throws CommandFailed {
+    private <R> R ask(String node, Question<R> question) throws CommandFailed {
         if (call.isCancelled()) {
             throw new CommandFailed(Code.CANCELLED, "the job was cancelled");
         }
         try {
-            return context.client()
-                    .ask(node, request.with(Common.MODULE, module), call::request, end);
+            return question.ask(context.client().within(call));
         } catch (IOException | CommandFailed failed) {
             String reason = String.valueOf(failed.getMessage());
             throw Refusal.UNKNOWN_OPERATION.isIn(reason)

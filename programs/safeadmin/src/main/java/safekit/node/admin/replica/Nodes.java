@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -25,7 +24,6 @@ import safekit.core.diagnostics.status.MemberText;
 import safekit.core.protocol.local.Refusal;
 import safekit.core.protocol.wire.ClusterKey;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.link.NodeSession;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.setup.ActiveCluster;
@@ -92,7 +90,6 @@ record Nodes(DaemonContext context) {
                         .askAll(
                                 names,
                                 MonitoringOperations.STATUS_NODE.arguments(),
-                                NodeClient::request,
                                 QUERY_TIMEOUT,
                                 (_, _) -> new NodeStatus(List.of()))
                         .get();
@@ -107,8 +104,7 @@ record Nodes(DaemonContext context) {
     }
 
     Member member(String node, Duration timeout) throws IOException, CommandFailed {
-        return MemberText.parse(
-                node, ask(node, MonitoringOperations.STATUS_NODE.arguments(), timeout).lines());
+        return context.client().member(node, timeout);
     }
 
     Optional<Condition> condition(String node, String module) throws IOException, CommandFailed {
@@ -121,7 +117,7 @@ record Nodes(DaemonContext context) {
 
     <R extends Record & Result> R ask(String node, Arguments<R> query, Duration timeout)
             throws IOException, CommandFailed {
-        return context.client().ask(node, query, NodeClient::request, NodeClient.after(timeout));
+        return context.client().ask(node, query, timeout);
     }
 
     /**
@@ -130,12 +126,7 @@ record Nodes(DaemonContext context) {
      */
     void run(String node, Arguments<?> step) throws IOException, CommandFailed {
         try {
-            String _ =
-                    context.client()
-                            .askText(
-                                    node,
-                                    NodeClient.request(step),
-                                    new CompletableFuture<Boolean>());
+            String _ = context.client().run(node, step);
         } catch (CommandFailed failed) {
             throw new CommandFailed(failed.problem().code(), node + ": " + failed.sentence());
         }

@@ -111,7 +111,7 @@ record PointDrill(Site site) {
                             }
                         })) {
             watch.start();
-            return site.nodes().context().client().ask(node, request, call::request, end);
+            return site.nodes().context().client().within(call).ask(node, request, end);
         }
     }
 

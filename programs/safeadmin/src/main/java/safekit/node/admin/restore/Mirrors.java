@@ -17,7 +17,6 @@ import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.proxy.Records;
 import safekit.node.home.ModuleHome;
-import safekit.node.setup.PairFile;
 
 /** What the backup commands need to know about a module and its nodes. */
 public record Mirrors(DaemonContext context, Records records) {
@@ -76,10 +75,8 @@ public record Mirrors(DaemonContext context, Records records) {
     }
 
     public String peer(String module) throws IOException, CommandFailed {
-        String own = ownNode();
-        return PairFile.read(home(module)).nodes().stream()
-                .filter(node -> !node.equals(own))
-                .findFirst()
+        return context.nodes()
+                .peerOf(home(module))
                 .orElseThrow(
                         () ->
                                 new CommandFailed(
@@ -89,7 +86,9 @@ public record Mirrors(DaemonContext context, Records records) {
 
     /** Runs an operation for the call's module on the other node, and returns its output. */
     public String askPeer(Operation<?> operation, Call call) throws IOException, CommandFailed {
-        var request = call.request(operation.forModule(call.module()));
-        return context.client().sessions(call).call(peer(call.module()), request).strip();
+        String module = call.module();
+        return context.client()
+                .runAsCaller(peer(module), operation.forModule(module), call)
+                .strip();
     }
 }

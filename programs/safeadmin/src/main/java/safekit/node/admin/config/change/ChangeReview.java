@@ -36,7 +36,6 @@ import safekit.core.config.xml.XmlBytes;
 import safekit.node.admin.config.delivery.ModuleDelivery;
 import safekit.node.admin.control.NodeControl;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.SetupScript;
 import safekit.node.admin.platform.operation.Call;
@@ -226,10 +225,7 @@ public record ChangeReview(DaemonContext context, Call call) {
         var answers = new LinkedHashMap<String, R>();
         for (String node : nodes()) {
             try {
-                answers.put(
-                        node,
-                        context.client()
-                                .ask(node, request, call::request, NodeClient.after(TIMEOUT)));
+                answers.put(node, context.client().within(call).ask(node, request, TIMEOUT));
             } catch (CommandFailed refused) {
                 throw new CommandFailed(Code.CONFLICT, node + ": " + refused.sentence());
             }

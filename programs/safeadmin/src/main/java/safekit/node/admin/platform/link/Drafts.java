@@ -51,6 +51,6 @@ public final class Drafts {
             Arguments<R> question,
             Call call,
             Unknown<R> unknown) {
-        return client.askAll(nodes, question, call::request, TIMEOUT, unknown::ofFailure);
+        return client.within(call).askAll(nodes, question, TIMEOUT, unknown::ofFailure);
     }
 }

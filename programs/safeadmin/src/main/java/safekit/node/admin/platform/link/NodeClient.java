@@ -5,16 +5,27 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
+import safekit.api.Done;
 import safekit.api.Result;
+import safekit.api.catalog.MonitoringOperations;
+import safekit.core.diagnostics.status.Member;
+import safekit.core.diagnostics.status.MemberText;
+import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.core.protocol.local.Refusal;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Json;
@@ -24,15 +35,37 @@ import safekit.node.home.Home;
 import safekit.node.local.Answer;
 
 /**
- * Runs operations on the nodes of the cluster, including this one. Use {@link #ask} and {@link
- * #askAll} for single requests, and {@link #sessions} for several requests over one connection.
- * Thread-safe.
+ * Runs operations on the nodes of the cluster, including this one. {@link #ask} returns an
+ * operation's result and {@link #run} its output; {@link #sessions} sends several requests over one
+ * connection. A request that ends early closes its connection. Thread-safe.
  *
  * @param here runs a request on this node
+ * @param sender adds the author and the environment to a request
  */
-public record NodeClient(Home home, ClusterCommands clusters, Answer.Handler here) {
+public record NodeClient(
+        Home home,
+        ClusterCommands clusters,
+        Answer.Handler here,
+        Function<Arguments<?>, Request> sender) {
     /** The user of the requests that safeadmin makes on its own behalf. */
     public static final String ROOT = "root";
+
+    private static final Duration POLL = Duration.ofMillis(20);
+
+    /** Runs repeatedly on the caller's thread during a long request. A failure ends the request. */
+    public interface Watch<E extends Exception> {
+        boolean keepsWaiting() throws IOException, CommandFailed, E;
+    }
+
+    /** A client whose requests are on safeadmin's own behalf. */
+    public NodeClient(Home home, ClusterCommands clusters, Answer.Handler here) {
+        this(home, clusters, here, NodeClient::request);
+    }
+
+    /** A client whose requests are steps of this call, with its command line and environment. */
+    public NodeClient within(Call call) {
+        return new NodeClient(home, clusters, here, call::request);
+    }
 
     /** A request on safeadmin's own behalf. {@link Call#request} makes one for a caller. */
     public static Request request(Arguments<?> arguments) {
@@ -46,35 +79,127 @@ public record NodeClient(Home home, ClusterCommands clusters, Answer.Handler her
     }
 
     /** Returns the standard output; fails with the error output when the exit code is not 0. */
+    public String run(String node, Arguments<?> step, Duration timeout)
+            throws IOException, CommandFailed {
+        return askText(node, sender.apply(step), timeout);
+    }
+
+    /** The same without a time limit. TCP keepalive ends the request if the node is lost. */
+    public String run(String node, Arguments<?> step) throws IOException, CommandFailed {
+        return askText(node, sender.apply(step), new CompletableFuture<>());
+    }
+
+    /** Returns false if the node runs an earlier release that lacks the operation. */
+    public boolean runIfKnown(String node, Arguments<?> step, Duration timeout)
+            throws IOException, CommandFailed {
+        try {
+            String _ = run(node, step, timeout);
+            return true;
+        } catch (CommandFailed failed) {
+            if (Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
+                return false;
+            }
+            throw failed;
+        }
+    }
+
+    /**
+     * Runs a step with the permissions of the call's user instead of root's, and without a time
+     * limit.
+     */
+    public String runAsCaller(String node, Arguments<?> step, Call call)
+            throws IOException, CommandFailed {
+        return sessions(call).call(node, call.request(step));
+    }
+
+    /** Passes the standard output on as it comes, until the step ends or the watch gives up. */
+    public <E extends Exception> void runWhile(
+            String node,
+            Arguments<?> step,
+            Consumer<Output> shown,
+            Duration interval,
+            Watch<E> watch)
+            throws IOException, CommandFailed, E {
+        var end = new CompletableFuture<Boolean>();
+        Callable<Done> request =
+                () -> {
+                    try (NodeSession session = open(node)) {
+                        session.abortOn(end).call(sender.apply(step), shown);
+                    }
+                    return new Done();
+                };
+        Done _ = await(Threads.call("ask " + node, request), end, interval, watch);
+    }
+
+    /** Like {@link #run}, for a request that is already complete. */
     public String askText(String node, Request request, Duration timeout)
             throws IOException, CommandFailed {
         return askText(node, request, after(timeout));
     }
 
-    /** The same, but the connection to another node is closed when {@code end} completes. */
-    public String askText(String node, Request request, CompletableFuture<?> end)
+    private String askText(String node, Request request, CompletableFuture<?> end)
             throws IOException, CommandFailed {
-        Cluster cluster = clusters.required();
-        // This node can be asked even if the cluster has no key.
-        try (NodeSession session =
-                node.equals(cluster.ownNode()) ? local(ROOT) : sessions(cluster, ROOT).open(node)) {
+        try (NodeSession session = open(node)) {
             return session.abortOn(end).call(request);
         }
     }
 
-    /**
-     * Returns the operation's result.
-     *
-     * @param sender adds the user and the environment, as {@link #request} does
-     */
+    /** This node can be asked even if the cluster has no key. */
+    private NodeSession open(String node) throws CommandFailed {
+        Cluster cluster = clusters.required();
+        return node.equals(cluster.ownNode()) ? local(ROOT) : sessions(cluster, ROOT).open(node);
+    }
+
+    public <R extends Record & Result> R ask(String node, Arguments<R> question, Duration timeout)
+            throws IOException, CommandFailed {
+        return ask(node, question, after(timeout));
+    }
+
+    /** Gives up when {@code end} completes. */
     public <R extends Record & Result> R ask(
-            String node,
-            Arguments<R> question,
-            Function<Arguments<?>, Request> sender,
-            CompletableFuture<?> end)
+            String node, Arguments<R> question, CompletableFuture<?> end)
             throws IOException, CommandFailed {
         Request request = sender.apply(question.with(Common.OUTPUT, "json"));
         return Json.read(question.operation().resultType(), askText(node, request, end));
+    }
+
+    /** Waits until the node answers or the watch gives up. */
+    public <R extends Record & Result, E extends Exception> R askWhile(
+            String node, Arguments<R> question, Duration interval, Watch<E> watch)
+            throws IOException, CommandFailed, E {
+        var end = new CompletableFuture<Boolean>();
+        return await(
+                Threads.call("ask " + node, () -> ask(node, question, end)), end, interval, watch);
+    }
+
+    private static <T, E extends Exception> T await(
+            Future<T> answer, CompletableFuture<Boolean> end, Duration interval, Watch<E> watch)
+            throws IOException, CommandFailed, E {
+        try {
+            while (!Poll.until(interval, POLL, answer::isDone)) {
+                if (!watch.keepsWaiting()) {
+                    break;
+                }
+            }
+        } finally {
+            end.complete(true);
+        }
+        // A step on this node may continue after the session has closed.
+        boolean _ = Poll.until(Deadline.UNLIMITED, POLL, answer::isDone);
+        if (answer.state() == Future.State.SUCCESS) {
+            return answer.resultNow();
+        }
+        switch (answer.exceptionNow()) {
+            case CommandFailed refused -> throw refused;
+            case IOException lost -> throw lost;
+            case Throwable other -> throw new IOException(other);
+        }
+    }
+
+    /** The node's modules and problems now. What it has last published can be seconds old. */
+    public Member member(String node, Duration timeout) throws IOException, CommandFailed {
+        String text = run(node, MonitoringOperations.STATUS_NODE.arguments(), timeout);
+        return MemberText.parse(node, text.lines().toList());
     }
 
     /**
@@ -86,7 +211,6 @@ public record NodeClient(Home home, ClusterCommands clusters, Answer.Handler her
     public <R extends Record & Result> Supplier<List<R>> askAll(
             List<String> nodes,
             Arguments<R> question,
-            Function<Arguments<?>, Request> sender,
             Duration timeout,
             BiFunction<String, Exception, R> fallback) {
         var answers = new ArrayList<CompletableFuture<R>>();
@@ -94,7 +218,7 @@ public record NodeClient(Home home, ClusterCommands clusters, Answer.Handler her
             Supplier<R> answer =
                     () -> {
                         try {
-                            return ask(node, question, sender, after(timeout));
+                            return ask(node, question, timeout);
                         } catch (IOException | CommandFailed e) {
                             return fallback.apply(node, e);
                         }

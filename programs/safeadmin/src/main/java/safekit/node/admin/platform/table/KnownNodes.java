@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import safekit.api.CommandFailed;
 import safekit.core.config.compare.Difference;
@@ -69,6 +70,12 @@ public record KnownNodes(
             }
         }
         return all;
+    }
+
+    /** The other node of a mirror; empty while it is not known. */
+    public Optional<String> peerOf(ModuleHome module) throws IOException, CommandFailed {
+        String own = cluster.required().ownNode();
+        return PairFile.read(module).nodes().stream().filter(node -> !node.equals(own)).findFirst();
     }
 
     /**
