@@ -24,6 +24,7 @@ import safekit.core.replication.backup.DataSize;
 import safekit.core.replication.backup.RepositoryState;
 import safekit.node.admin.platform.link.JobLauncher;
 import safekit.node.admin.platform.operation.Call;
+import safekit.node.admin.platform.supervision.ModuleStates;
 import safekit.node.admin.restore.Mirrors;
 import safekit.node.admin.restore.PromotedCopies;
 import safekit.node.admin.restore.RestoreFiles;
@@ -81,7 +82,7 @@ final class ScheduledBackups implements ProblemBoard.Source {
                 problems.addAll(store.repositoryState(module).problems(module, settings.plan()));
             }
             if (idle
-                    && (site == null ? Mirrors.isSecondary(state) : state.isReady())
+                    && (site == null ? ModuleStates.isSecondary(state) : state.isReady())
                     && progress.shouldBegin(settings.plan(), now)) {
                 jobs.launch(
                         BackupOperations.NOW.forModule(module),

@@ -4,19 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.ReplicationOperations;
 import safekit.api.replication.VerificationReport;
-import safekit.core.base.DisplayState;
-import safekit.core.base.ModuleState;
-import safekit.core.base.Substate;
 import safekit.core.base.WallClock;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.diagnostics.problem.Fix;
@@ -24,12 +19,10 @@ import safekit.core.diagnostics.problem.Impact;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Severity;
-import safekit.linux.concurrent.Deadline;
-import safekit.linux.concurrent.Threads;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.NodeClient;
-import safekit.node.admin.platform.link.NodeSession;
+import safekit.node.admin.platform.link.JobLauncher;
+import safekit.node.admin.platform.link.JobLauncher.Retry;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
@@ -45,21 +38,16 @@ final class VerificationRecords implements ProblemBoard.Source {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Not a whole day, so that a nightly backup cannot interrupt every attempt. */
-    private static final Duration RETRY = Duration.ofHours(17);
+    private static final Retry RETRY = Retry.fromStart(Duration.ofHours(17), Duration.ofHours(17));
 
     private final DaemonContext context;
     private final ProblemBoard board;
-    private final Map<String, Attempt> attempts = new HashMap<>();
-
-    /**
-     * @param error completes with the reason if the verification fails, and otherwise with an empty
-     *     text
-     */
-    private record Attempt(Deadline retry, CompletableFuture<String> error) {}
+    private final JobLauncher jobs;
 
     VerificationRecords(DaemonContext context, ProblemBoard board) {
         this.context = context;
         this.board = board;
+        jobs = new JobLauncher(context.client());
     }
 
     void share(VerificationReport report, Call call) throws IOException, CommandFailed {
@@ -130,24 +118,21 @@ final class VerificationRecords implements ProblemBoard.Source {
 
     private List<Problem> runIfDue(ModuleHome module, Duration interval) throws IOException {
         String name = module.name();
-        Path since = Files.exists(stamp(module)) ? stamp(module) : module.safeconf();
-        if (!WallClock.hasPassed(
-                        interval, since.toFile().lastModified(), System.currentTimeMillis())
-                || !context.states()
-                        .of(name)
-                        .equals(new DisplayState(ModuleState.SECOND, Substate.Ready))) {
+        long since =
+                (Files.exists(stamp(module)) ? stamp(module) : module.safeconf())
+                        .toFile()
+                        .lastModified();
+        if (!WallClock.hasPassed(interval, since, System.currentTimeMillis())
+                || !context.states().isSecondary(name)) {
             return List.of();
         }
-        Attempt last = attempts.get(name);
-        if (last == null || (last.retry().hasPassed() && last.error().isDone())) {
-            attempts.put(
-                    name,
-                    new Attempt(
-                            Deadline.after(RETRY),
-                            Threads.supply("verification of " + name, () -> verify(name))));
-            return List.of();
-        }
-        String error = last.error().getNow("");
+        var verify =
+                ReplicationOperations.RFSVERIFY
+                        .forModule(name)
+                        .with(ReplicationOperations.SLOW, true);
+        Instant due = Instant.ofEpochMilli(since).plus(interval);
+        jobs.launch(verify, due, RETRY, UnaryOperator.identity());
+        String error = jobs.isRunning(verify) ? "" : jobs.failure(verify, due);
         return error.isEmpty()
                 ? List.of()
                 : List.of(
@@ -158,18 +143,5 @@ final class VerificationRecords implements ProblemBoard.Source {
                                 .with(Severity.NOTICE)
                                 .with("error", error)
                                 .fixedBy("safekit rfsverify -m " + name));
-    }
-
-    private String verify(String module) {
-        try (NodeSession session = context.client().local(NodeClient.ROOT)) {
-            session.call(
-                    NodeClient.request(
-                            ReplicationOperations.RFSVERIFY
-                                    .forModule(module)
-                                    .with(ReplicationOperations.SLOW, true)));
-            return "";
-        } catch (IOException | CommandFailed e) {
-            return Objects.requireNonNullElse(e.getMessage(), e.toString());
-        }
     }
 }

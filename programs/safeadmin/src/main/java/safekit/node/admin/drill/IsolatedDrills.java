@@ -250,7 +250,7 @@ final class IsolatedDrills {
     private DrillReply runHere(Call call) throws IOException, CommandFailed {
         ModuleHome module = context.configured(call);
         Drill.Setup setup = Json.read(Drill.Setup.class, call.text(DrillOperations.VALUE));
-        if (!ScheduledDrills.isSecondary(context.states().of(module.name()))) {
+        if (!context.states().isSecondary(module.name())) {
             return refusal(DrillRefusals.unpaired(module.name()));
         }
         return run(call, setup, "", store::save);

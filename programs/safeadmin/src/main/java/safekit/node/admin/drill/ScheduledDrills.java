@@ -6,19 +6,11 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.catalog.DrillOperations;
-import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.IsolatedDrillConfig;
 import safekit.core.config.module.ModuleConfig;
@@ -28,11 +20,9 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.ProblemCodec;
 import safekit.core.diagnostics.problem.Suspension;
 import safekit.core.ha.drill.IsolatedDrillRecord;
-import safekit.linux.concurrent.Deadline;
-import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.NodeClient;
-import safekit.node.admin.platform.link.NodeSession;
+import safekit.node.admin.platform.link.JobLauncher;
+import safekit.node.admin.platform.link.JobLauncher.Retry;
 import safekit.node.cluster.Cluster;
 import safekit.node.problem.ProblemBoard;
 
@@ -41,7 +31,8 @@ import safekit.node.problem.ProblemBoard;
  * problems of all isolated drills. Used by one thread of the board.
  */
 final class ScheduledDrills implements ProblemBoard.Source {
-    private static final Duration RETRY = Duration.ofMinutes(30);
+    /** Each attempt freezes the secondary, so they become rare. */
+    private static final Retry RETRY = Retry.fromStart(Duration.ofMinutes(30), Duration.ofDays(1));
 
     /** Longer than a backup may keep the files frozen by default. */
     private static final Duration GRACE = Duration.ofHours(6);
@@ -50,21 +41,7 @@ final class ScheduledDrills implements ProblemBoard.Source {
     private final ProblemBoard board;
     private final IsolatedDrillStore store;
     private final BooleanSupplier busy;
-    private final Map<String, Attempt> attempts = new HashMap<>();
-
-    /**
-     * @param error completes with the reason if the job fails, and otherwise with an empty text
-     */
-    private record Attempt(
-            ZonedDateTime due,
-            Duration pause,
-            Deadline retry,
-            CompletableFuture<String> error,
-            String previousError) {
-        String latestError() {
-            return error.getNow(previousError);
-        }
-    }
+    private final JobLauncher jobs;
 
     /**
      * @param busy whether an isolated drill of any module runs on this node
@@ -78,10 +55,7 @@ final class ScheduledDrills implements ProblemBoard.Source {
         this.board = board;
         this.store = store;
         this.busy = busy;
-    }
-
-    static boolean isSecondary(DisplayState state) {
-        return state.state() == ModuleState.SECOND && state.isReady();
+        jobs = new JobLauncher(context.client());
     }
 
     @Override
@@ -129,36 +103,18 @@ final class ScheduledDrills implements ProblemBoard.Source {
         long configured =
                 Files.getLastModifiedTime(context.home().module(module).safeconf()).toMillis();
         ZonedDateTime due = IsolatedDrillRecord.due(stored, schedule, configured, now);
-        if (due.isAfter(now)
-                || !isSecondary(context.states().of(module))
-                || isInMaintenance(module)) {
+        if (due.isAfter(now) || !context.states().isSecondary(module) || isInMaintenance(module)) {
             return List.of();
         }
-        Optional<Attempt> last =
-                Optional.ofNullable(attempts.get(module)).filter(each -> each.due().equals(due));
-        String error = last.map(Attempt::latestError).orElse("");
-        boolean idle =
-                !busy.getAsBoolean()
-                        && attempts.values().stream().allMatch(each -> each.error().isDone());
-        if (idle && last.map(each -> each.retry().hasPassed()).orElse(true)) {
-            // Each attempt freezes the secondary, so they become rare.
-            Duration pause =
-                    last.map(
-                                    each ->
-                                            Collections.min(
-                                                    List.of(
-                                                            each.pause().multipliedBy(2),
-                                                            Duration.ofDays(1))))
-                            .orElse(RETRY);
-            attempts.put(
-                    module,
-                    new Attempt(
-                            due,
-                            pause,
-                            Deadline.after(pause),
-                            Threads.supply("drill of " + module, () -> runJob(module)),
-                            error));
+        var drill = DrillOperations.DRILL.forModule(module).with(DrillOperations.ISOLATED, true);
+        if (!busy.getAsBoolean() && jobs.isIdle()) {
+            jobs.launch(
+                    drill,
+                    due.toInstant(),
+                    RETRY,
+                    output -> output.isEmpty() ? storedFailure(module) : output);
         }
+        String error = jobs.failure(drill, due.toInstant());
         return error.isEmpty() || now.isBefore(due.plus(GRACE))
                 ? List.of()
                 : List.of(
@@ -180,26 +136,12 @@ final class ScheduledDrills implements ProblemBoard.Source {
                                         && each.suspension().kind().equals(Suspension.MAINTENANCE));
     }
 
-    /** As a job, so that it appears in the command log and can be cancelled. */
-    private String runJob(String module) {
-        var drill =
-                DrillOperations.DRILL
-                        .forModule(module)
-                        .with(DrillOperations.ISOLATED, true)
-                        .with(Common.USER, "safekit:schedule");
-        try (NodeSession session = context.client().local(NodeClient.ROOT)) {
-            session.call(NodeClient.request(drill));
-            return "";
-        } catch (IOException | CommandFailed e) {
-            // An interrupted drill has its reason in the report, and not in the error output.
-            String message = Objects.requireNonNullElse(e.getMessage(), e.toString());
-            return !message.isEmpty()
-                    ? message
-                    : Optional.ofNullable(store.find(module))
-                            .map(each -> each.drill().failure())
-                            .map(ProblemCodec::parse)
-                            .map(Problem::cause)
-                            .orElse(e.toString());
-        }
+    /** An interrupted drill has its reason in the report, and not in the error output. */
+    private String storedFailure(String module) {
+        return Optional.ofNullable(store.find(module))
+                .map(each -> each.drill().failure())
+                .map(ProblemCodec::parse)
+                .map(Problem::cause)
+                .orElse("it has ended without a reason");
     }
 }

@@ -13,9 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ServiceOperations;
-import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
-import safekit.core.base.Substate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
@@ -96,7 +94,7 @@ public final class FilesFeature implements Feature {
         }
         boolean isPrimary = isWritable(store);
         // In any other state, the store may be outdated or in the middle of a resync.
-        if (!isPrimary && !isSecondary(module)) {
+        if (!isPrimary && !context.states().isSecondary(module)) {
             if (context.states().of(module).state() == ModuleState.SECOND) {
                 of(store).stepDown();
             }
@@ -110,12 +108,6 @@ public final class FilesFeature implements Feature {
             }
             return List.of(); // The roles have changed meanwhile.
         }
-    }
-
-    private boolean isSecondary(String module) throws IOException {
-        return context.states()
-                .of(module)
-                .equals(new DisplayState(ModuleState.SECOND, Substate.Ready));
     }
 
     private static boolean isWritable(Path store) throws IOException {

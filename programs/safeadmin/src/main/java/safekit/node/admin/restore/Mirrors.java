@@ -16,6 +16,7 @@ import safekit.linux.file.PinnedPath;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.proxy.Records;
+import safekit.node.admin.platform.supervision.ModuleStates;
 import safekit.node.home.ModuleHome;
 
 /** What the backup commands need to know about a module and its nodes. */
@@ -52,13 +53,9 @@ public record Mirrors(DaemonContext context, Records records) {
         return context.states().of(module);
     }
 
-    public static boolean isSecondary(DisplayState state) {
-        return state.state() == ModuleState.SECOND && state.isReady();
-    }
-
     public void requireSecondary(String module) throws IOException, CommandFailed {
         DisplayState state = state(module);
-        if (!isSecondary(state)) {
+        if (!ModuleStates.isSecondary(state)) {
             var refusal =
                     new CommandFailed(
                             Code.CONFLICT,

@@ -17,6 +17,7 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.InterruptedRestore;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.platform.store.SharedEntries;
+import safekit.node.admin.platform.supervision.ModuleStates;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
@@ -133,7 +134,7 @@ final class RestoreMarks implements ProblemBoard.Source {
         }
         DisplayState state = mirrors.state(module);
         boolean stopped = state.state() == ModuleState.STOP;
-        if (replacement != null && Mirrors.isSecondary(state)) {
+        if (replacement != null && ModuleStates.isSecondary(state)) {
             allowStart(module); // The resync has replaced the incomplete files.
         } else if (replacement != null && stopped) {
             return List.of(

@@ -76,6 +76,15 @@ public record ModuleStates(Supervisor supervisor) {
         return word.startsWith(EPOCH) ? Long.parseLong(word.substring(EPOCH.length())) : 0;
     }
 
+    /** Whether the module is a secondary that is in sync. */
+    public boolean isSecondary(String module) throws IOException {
+        return isSecondary(of(module));
+    }
+
+    public static boolean isSecondary(DisplayState state) {
+        return state.state() == ModuleState.SECOND && state.isReady();
+    }
+
     /** STOP NotReady without a process, and WAIT Transient until a new process answers. */
     public DisplayState of(String module) throws IOException {
         return publicState(module).state();
