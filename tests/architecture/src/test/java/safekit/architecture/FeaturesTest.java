@@ -8,9 +8,12 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 import static safekit.architecture.ArchitectureTest.ALL;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** safeadmin is a platform with features, as ARCHITECTURE.md describes. */
@@ -35,6 +38,30 @@ class FeaturesTest {
                     "release",
                     "restore");
 
+    /**
+     * The members of ModuleHome that belong to no feature. A feature's file needs a hook in
+     * Feature.
+     */
+    private static final Set<String> PLATFORM_FILES =
+            Set.of(
+                    "active",
+                    "current",
+                    "generationSlots",
+                    "home",
+                    "lock",
+                    "log",
+                    "name",
+                    "opened",
+                    "resources",
+                    "safeconf",
+                    "socket",
+                    "userBin",
+                    "userVar",
+                    "userconfig");
+
+    private static final Set<String> BETWEEN_PLATFORMS =
+            Set.of("AccountOperations.EXCHANGE", "MonitoringOperations.STATUS_NODE");
+
     @Test
     void the_platform_knows_no_feature() {
         noClasses()
@@ -44,6 +71,49 @@ class FeaturesTest {
                 .dependOnClassesThat(
                         resideInAPackage(ADMIN + "..").and(not(resideInAPackage(PLATFORM + ".."))))
                 .check(ALL);
+    }
+
+    /** A feature's files and operations are declared in libraries, so imports do not show them. */
+    @Test
+    void the_platform_uses_only_its_own_files_of_a_module() {
+        assertThat(
+                        usedByPlatform(
+                                access ->
+                                        access.getTargetOwner()
+                                                .getSimpleName()
+                                                .equals("ModuleHome")))
+                .contains("ModuleHome.safeconf")
+                .map(member -> member.substring("ModuleHome.".length()))
+                .isSubsetOf(PLATFORM_FILES);
+    }
+
+    @Test
+    void the_platform_uses_only_its_own_operations() {
+        assertThat(
+                        usedByPlatform(
+                                access ->
+                                        access instanceof JavaFieldAccess field
+                                                && field.getTarget()
+                                                        .getRawType()
+                                                        .getName()
+                                                        .equals("safekit.api.Operation")
+                                                && field.getTargetOwner()
+                                                        .getPackageName()
+                                                        .equals("safekit.api.catalog")))
+                .isNotEmpty()
+                .allMatch(
+                        name ->
+                                name.matches("(Job|Event)Operations\\..*")
+                                        || BETWEEN_PLATFORMS.contains(name));
+    }
+
+    private static List<String> usedByPlatform(Predicate<JavaAccess<?>> wanted) {
+        return ALL.that(resideInAPackage(PLATFORM + "..")).stream()
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(wanted)
+                .map(access -> access.getTargetOwner().getSimpleName() + "." + access.getName())
+                .distinct()
+                .toList();
     }
 
     @Test

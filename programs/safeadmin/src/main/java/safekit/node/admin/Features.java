@@ -62,7 +62,7 @@ final class Features {
         daemon.add(new ControlFeature(context, board, boots, local, records, imports::handOver));
         daemon.add(new DataFeature(context, board, records));
         var config = daemon.add(new ConfigFeature(context, board, daemon.pairs, daemon::publish));
-        var cluster = daemon.add(new ClusterFeature(context, board, daemon.listener));
+        var cluster = daemon.add(new ClusterFeature(context, board, daemon.listener, store));
         var health = daemon.add(new HealthFeature(context, board, local.conditions()));
         var files = daemon.add(new FilesFeature(context, board));
         var comparisons = new ComparisonMonitor(context, board, files::pathsOf);

@@ -20,6 +20,7 @@ import safekit.node.admin.platform.Daemon;
 import safekit.node.admin.platform.proxy.Cleaner;
 import safekit.node.admin.platform.proxy.HeartbeatProxies;
 import safekit.node.admin.platform.supervision.Launcher;
+import safekit.node.admin.platform.supervision.Supervisor;
 import safekit.node.home.Home;
 import safekit.node.local.LocalConnection;
 import safekit.node.local.LocalServer;
@@ -102,6 +103,10 @@ public final class TestNode implements AutoCloseable {
                         .replace("/repdir", directory.toString())
                         .replace("<heart>", "<heart timeout=\"" + timeout + "\">"));
         ok(run("config", "module=mirror"));
+    }
+
+    Supervisor supervisor() {
+        return daemon.context.supervisor();
     }
 
     public static void ok(Result result) {

@@ -3,12 +3,15 @@ package safekit.node.admin.cluster;
 import java.io.IOException;
 import java.util.List;
 import safekit.api.CommandFailed;
+import safekit.api.catalog.ClusterOperations;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.link.LinkListener;
 import safekit.node.admin.platform.link.NodeNames;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.operation.Handlers.Routing;
+import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterChecks;
 import safekit.node.cluster.ClusterCommands;
@@ -19,12 +22,15 @@ public final class ClusterFeature implements Feature {
     private final DaemonContext context;
     private final ProblemBoard board;
     private final LinkListener listener;
+    private final SharedEntries store;
     private final UnfinishedCluster unfinished;
 
-    public ClusterFeature(DaemonContext context, ProblemBoard board, LinkListener listener) {
+    public ClusterFeature(
+            DaemonContext context, ProblemBoard board, LinkListener listener, SharedEntries store) {
         this.context = context;
         this.board = board;
         this.listener = listener;
+        this.store = store;
         unfinished = new UnfinishedCluster(context.client());
     }
 
@@ -33,6 +39,8 @@ public final class ClusterFeature implements Feature {
         new ClusterHandlers(context, new LocalClusterChange(context)).register(handlers);
         new ClusterDraftHandlers(context).register(handlers);
         new TopologyHandlers(this, context.cluster(), listener).register(handlers);
+        handlers.route(ClusterOperations.RECEIVE, Routing.OPEN_TO_INVITER);
+        handlers.guard(ClusterOperations.JOIN, _ -> store.beforeJoin());
     }
 
     @Override

@@ -16,7 +16,6 @@ import safekit.core.config.xml.XmlBytes;
 import safekit.linux.concurrent.Interrupts;
 import safekit.node.admin.config.local.FenceDevices;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.Drafts;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;

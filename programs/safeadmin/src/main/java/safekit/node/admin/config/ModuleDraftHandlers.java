@@ -34,7 +34,6 @@ import safekit.node.admin.config.local.CheckedConfiguration;
 import safekit.node.admin.config.local.Configuration;
 import safekit.node.admin.config.local.RunningModule;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.Drafts;
 import safekit.node.admin.platform.link.NodeNames;
 import safekit.node.admin.platform.module.EditableFiles;
 import safekit.node.admin.platform.module.ModuleContexts;

@@ -12,7 +12,6 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.module.Handover;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.DateArgument;
 import safekit.node.admin.platform.operation.Handler;

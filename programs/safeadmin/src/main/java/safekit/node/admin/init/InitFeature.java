@@ -23,15 +23,17 @@ import safekit.node.admin.arbiter.ArbiterChange;
 import safekit.node.admin.cluster.ClusterFeature;
 import safekit.node.admin.config.change.Change;
 import safekit.node.admin.config.change.ChangeHandlers;
+import safekit.node.admin.control.Handover;
 import safekit.node.admin.imports.ImportFeature;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.module.FreedDirectories;
-import safekit.node.admin.platform.module.Handover;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.operation.Handlers.Routing;
 import safekit.node.disk.FileCounter;
+import safekit.node.home.ModuleHome;
 import safekit.node.local.CollectedReports;
 
 /** Creates a module from a template, and checks on this node the answers given on any node. */
@@ -56,6 +58,7 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
         handlers.add(InitOperations.QUESTIONS, this::questions);
         handlers.add(InitOperations.VERIFY, this::verify);
         handlers.addAction(InitOperations.CHECK_HERE, this::check);
+        handlers.route(InitOperations.CHECK_HERE, Routing.OPEN_TO_INVITER);
         handlers.add(InitOperations.COUNT_DATA, this::countData);
         handlers.addAction(InitOperations.CREATE_DIRECTORY, InitFeature::createDirectory);
         handlers.addAction(InitOperations.CHECK_IDS, new EqualIds(context.home())::check);
@@ -65,6 +68,11 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
         handlers.add(
                 ChangeOperations.REMOVE_SERVICE,
                 call -> changes.run(new ServiceChanges(context, call).remove(), call));
+    }
+
+    @Override
+    public boolean skipsStartAtBoot(ModuleHome module) throws IOException {
+        return new Handover(module).isPending();
     }
 
     @Override

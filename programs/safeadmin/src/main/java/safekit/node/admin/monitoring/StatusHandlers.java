@@ -19,7 +19,6 @@ import safekit.api.catalog.ServiceOperations;
 import safekit.api.catalog.SuggestedCommands;
 import safekit.api.monitoring.ClusterStatus;
 import safekit.api.monitoring.FailoverEstimate;
-import safekit.api.monitoring.NodeStatus;
 import safekit.api.monitoring.ServiceList;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Heart;
@@ -29,7 +28,6 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Severity;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
-import safekit.core.diagnostics.status.MemberText;
 import safekit.core.diagnostics.status.ReplicaVerdict;
 import safekit.core.diagnostics.status.StatusEvaluator;
 import safekit.core.diagnostics.status.Verdict;
@@ -41,6 +39,7 @@ import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.operation.Handlers.Routing;
 import safekit.node.admin.platform.table.LocalModules;
 import safekit.node.cluster.Cluster;
 import safekit.node.errd.Systemctl;
@@ -97,9 +96,7 @@ public final class StatusHandlers {
 
     public void register(Handlers handlers) {
         handlers.add(MonitoringOperations.STATUS, this::describe);
-        handlers.add(
-                MonitoringOperations.STATUS_NODE,
-                _ -> new NodeStatus(MemberText.print(local.asMember(""))));
+        handlers.route(MonitoringOperations.STATUS, Routing.JSON_WITH_BANNERS);
         handlers.add(MonitoringOperations.STATUS_FAILOVER, this::estimateFailover);
         board.addSource("the status", this::dateProblems);
     }

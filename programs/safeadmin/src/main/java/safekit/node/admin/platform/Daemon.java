@@ -15,10 +15,13 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.Caller;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
+import safekit.api.catalog.MonitoringOperations;
+import safekit.api.monitoring.NodeStatus;
 import safekit.core.base.ModuleState;
 import safekit.core.config.compare.SharedSettings;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.diagnostics.message.CommandLogLine;
+import safekit.core.diagnostics.status.MemberText;
 import safekit.core.ha.farm.MemberTable;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
@@ -143,8 +146,10 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
         records = parts.records();
         HeartbeatProxies proxies = parts.proxies();
         modules = new Modules(home);
+
         supervisor =
-                new Supervisor(modules, parts.launcher(), proxies, parts.cleaner(), this::node);
+                new Supervisor(
+                        modules, parts.launcher(), proxies, parts.cleaner(), features, this::node);
         MembershipPublisher publisher = supervisor.settings().publisher();
         Path numbers = home.var().resolve("safeadmin.incarnation");
         var callbacks =
@@ -159,7 +164,8 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
         pairs = new MirrorPairs(modules, cluster, members, this::pairsChanged);
         var client = new NodeClient(home, cluster, this::answerHere);
         var jobs = new Jobs(events::publish);
-        var forwarder = new NodeForwarder(client);
+        var nodes = new KnownNodes(modulesDirectory(), cluster, members, this::ownTable, features);
+        var forwarder = new NodeForwarder(client, handlers, nodes);
         dispatcher = new Dispatcher(handlers, jobs, forwarder, records, board::refreshSoon);
         var endings = new Endings(records);
         var conditions =
@@ -169,13 +175,13 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
         publisher.setListeners(members::viewFor, conditions::moduleChanged);
         states = new ModuleStates(supervisor);
 
-        bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart, this::isDelayed);
+        bootStarts = new BootStarts(modules, supervisor, later, features);
 
         local = new LocalModules(modules, conditions, supervisor.calls());
-        listener = new LinkListener(this::answerHere);
+        listener = new LinkListener(this::answerHere, handlers);
         volumes = new VolumeWatch(modules, supervisor, bootStarts, proxies);
         store = new SharedEntries(home, new Peers.Linked(cluster, members, client));
-        var nodes = new KnownNodes(modulesDirectory(), cluster, members, this::ownTable);
+
         var stops = new Stops(supervisor, states);
         context =
                 new DaemonContext(
@@ -191,6 +197,9 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
                         handlers);
 
         store.register(handlers);
+        handlers.add(
+                MonitoringOperations.STATUS_NODE,
+                _ -> new NodeStatus(MemberText.print(local.asMember(""))));
         new EventHandlers(events, modules).register(handlers);
         new JobHandlers(jobs).register(handlers);
     }
@@ -327,14 +336,6 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
         peerEvents.membersChanged();
         store.membersChanged();
         features.forEach(Feature::membersChanged);
-    }
-
-    private boolean isDelayed(String module) {
-        return features.stream().anyMatch(feature -> feature.delaysStartAtBoot(module));
-    }
-
-    private void beforeStart(String module) {
-        features.forEach(feature -> feature.beforeModuleStart(module));
     }
 
     /** Informs the other nodes and the heartbeat proxies when a mirror has a new peer. */

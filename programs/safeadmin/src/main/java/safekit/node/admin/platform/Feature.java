@@ -3,12 +3,14 @@ package safekit.node.admin.platform;
 import java.io.IOException;
 import safekit.core.ha.farm.MemberTable;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.supervision.StartRules;
+import safekit.node.admin.platform.table.KnownNodes;
 
 /**
  * A part of safeadmin that the platform does not know. {@link Daemon} calls each method on all
  * features in the order in which they were added, and closes them in reverse.
  */
-public interface Feature {
+public interface Feature extends StartRules, KnownNodes.Placement {
     /** Adds handlers and guards. */
     default void register(Handlers handlers) {}
 
@@ -40,17 +42,6 @@ public interface Feature {
     default MemberTable extend(MemberTable table) throws IOException {
         return table;
     }
-
-    /**
-     * Whether the module must not start with the machine yet. It is asked again, and must not
-     * block.
-     */
-    default boolean delaysStartAtBoot(String module) {
-        return false;
-    }
-
-    /** The module's start waits until this returns. */
-    default void beforeModuleStart(String module) {}
 
     /** safeadmin is about to stop all modules. */
     default void beforeShutdown() {}

@@ -24,6 +24,7 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.generation.GenerationSlots;
+import safekit.core.ha.mirror.ModuleCommand;
 import safekit.core.ha.release.ReleaseChoice;
 import safekit.core.ha.release.ReleaseChoice.Accepted;
 import safekit.core.replication.volume.WrongVolume;
@@ -34,10 +35,10 @@ import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.module.ChangeRecord;
 import safekit.node.admin.platform.module.Modules;
-import safekit.node.admin.platform.module.ReleaseScript;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.operation.Json;
+import safekit.node.admin.platform.supervision.StartObstacle;
 import safekit.node.admin.platform.volume.Volumes;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.GenerationFile;
@@ -65,6 +66,22 @@ public record ReleaseFeature(DaemonContext context) implements Feature {
         for (Operation<?> each : List.of(ModuleOperations.CONFIG, DeliveryOperations.CHECK)) {
             handlers.guard(each, this::refuseDuringRelease);
         }
+    }
+
+    @Override
+    public List<StartObstacle> startObstacles(ModuleHome module, ModuleCommand command) {
+        String reason =
+                "it is being released. If that was interrupted, finish it with safekit module release -m "
+                        + module.name();
+        return Files.exists(module.releasing())
+                ? List.of(new StartObstacle(StartObstacle.Kind.LEAVES_THE_CLUSTER, reason))
+                : List.of();
+    }
+
+    @Override
+    public void prepareStart(ModuleHome module, ModuleConfig config)
+            throws IOException, CommandFailed {
+        new ReleaseScript(module, config).reclaim();
     }
 
     private void refuseDuringRelease(Call call) throws CommandFailed {

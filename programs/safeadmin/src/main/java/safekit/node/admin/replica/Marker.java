@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.file.DurableFile;
 
-/** A small file that mirrors a shared record for the platform, which does not know replicas. */
+/** A small file that mirrors a shared record for code that must not depend on the store. */
 record Marker(Path file) {
     @Nullable String read() throws IOException {
         try {

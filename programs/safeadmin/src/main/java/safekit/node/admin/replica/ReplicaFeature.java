@@ -1,6 +1,7 @@
 package safekit.node.admin.replica;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ import safekit.core.diagnostics.metrics.Samples;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.status.ReplicaVerdict;
+import safekit.core.ha.mirror.ModuleCommand;
 import safekit.core.replication.replica.Promotion;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.linux.concurrent.Deadline;
@@ -44,6 +46,7 @@ import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.admin.platform.supervision.BootStarts;
 import safekit.node.admin.platform.supervision.ExclusiveWork;
+import safekit.node.admin.platform.supervision.StartObstacle;
 import safekit.node.admin.replica.store.PointStore;
 import safekit.node.admin.replica.store.StoreVolume;
 import safekit.node.admin.restore.PromotedCopies;
@@ -240,6 +243,26 @@ public final class ReplicaFeature implements Feature {
                     module,
                     e.getMessage());
         }
+    }
+
+    @Override
+    public List<StartObstacle> startObstacles(ModuleHome module, ModuleCommand command)
+            throws IOException {
+        String reason = new Marker(module.moved()).read();
+        return reason == null
+                ? List.of()
+                : List.of(new StartObstacle(StartObstacle.Kind.RUNS_ELSEWHERE, reason));
+    }
+
+    @Override
+    public boolean isOnlyHere(ModuleHome module) {
+        return Files.exists(module.replicaSite());
+    }
+
+    @Override
+    public List<String> nodesWithout(String module) throws IOException {
+        String node = new Marker(nodes.context().home().module(module).replicaNode()).read();
+        return node == null ? List.of() : List.of(node);
     }
 
     @Override

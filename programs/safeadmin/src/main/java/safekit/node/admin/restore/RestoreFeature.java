@@ -1,9 +1,14 @@
 package safekit.node.admin.restore;
 
+import java.io.IOException;
+import java.util.List;
+import safekit.core.ha.mirror.ModuleCommand;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.proxy.Records;
 import safekit.node.admin.platform.store.SharedEntries;
+import safekit.node.admin.platform.supervision.StartObstacle;
+import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
 
 /** Provides {@link Restore} to other features, and reports a restore that was interrupted. */
@@ -27,6 +32,12 @@ public final class RestoreFeature implements Feature {
     @Override
     public void recover() {
         marks.releaseUnchanged();
+    }
+
+    @Override
+    public List<StartObstacle> startObstacles(ModuleHome module, ModuleCommand command)
+            throws IOException {
+        return RestoreMarks.startObstacles(module, command);
     }
 
     @Override

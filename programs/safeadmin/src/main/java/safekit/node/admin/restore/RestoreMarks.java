@@ -15,9 +15,12 @@ import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.notification.SharedTargets;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.InterruptedRestore;
+import safekit.core.ha.mirror.Command;
+import safekit.core.ha.mirror.ModuleCommand;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.admin.platform.supervision.ModuleStates;
+import safekit.node.admin.platform.supervision.StartObstacle;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
@@ -72,6 +75,30 @@ final class RestoreMarks implements ProblemBoard.Source {
 
     void blockStart(String module, String backup) throws IOException {
         DurableFile.write(file(module), backup + "\n");
+    }
+
+    static List<StartObstacle> startObstacles(ModuleHome module, ModuleCommand command)
+            throws IOException {
+        if (!Files.exists(module.restoring())) {
+            return List.of();
+        }
+        List<String> lines = Files.readAllLines(module.restoring());
+        boolean isReplacing = lines.size() > 1;
+        // A full resync from a primary replaces the incomplete files.
+        if (isReplacing && command.command() == Command.second && command.fullsync()) {
+            return List.of();
+        }
+        String reason =
+                "the restore of a backup has not finished. If it was interrupted, repeat it with %s. To go back instead, %sdelete %s"
+                        .formatted(
+                                InterruptedRestore.command(
+                                        lines.isEmpty() ? "ID" : lines.getFirst(), module.name()),
+                                isReplacing
+                                        ? "put the files from %s in place and "
+                                                .formatted(lines.get(1))
+                                        : "",
+                                module.restoring());
+        return List.of(new StartObstacle(StartObstacle.Kind.INCOMPLETE_DATA, reason));
     }
 
     void beginReplacement(String module, Replacement replacement) throws IOException {

@@ -67,7 +67,7 @@ public record ModuleDelivery(DaemonContext context) {
     public List<String> allNodes(String module, Call call) throws IOException, CommandFailed {
         var nodes = new ArrayList<>(context.cluster().required().config().nodes());
         Arbiter arbiter = ProtectionCheck.arbiter(edited(module, call));
-        nodes.remove(context.modules().replicaNode(module));
+        nodes.removeAll(context.nodes().without(module));
         if (arbiter != null && nodes.size() > 2) {
             nodes.remove(arbiter.name());
         }

@@ -14,7 +14,6 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.Fencing;
 import safekit.core.config.module.network.Heart;
-import safekit.node.admin.platform.link.ProtectionSupport;
 import safekit.node.bucket.LockLocation;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.Home;

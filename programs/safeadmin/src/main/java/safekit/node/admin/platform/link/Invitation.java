@@ -4,13 +4,12 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Set;
 import org.apache.commons.codec.digest.DigestUtils;
-import safekit.api.catalog.ClusterOperations;
-import safekit.api.catalog.InitOperations;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.wire.ClusterKey;
 import safekit.linux.concurrent.Deadline;
+import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.operation.Handlers.Routing;
 import safekit.node.cluster.OwnNode;
 import safekit.node.local.Answer;
 
@@ -31,9 +30,6 @@ final class Invitation implements Answer.Handler {
     /** The reply to any command that a node without a cluster does not accept. */
     static final String NOT_ALLOWED = "this node is in no cluster yet and refuses this command";
 
-    private static final Set<String> ALLOWED =
-            Set.of(ClusterOperations.RECEIVE.name(), InitOperations.CHECK_HERE.name());
-
     /** Letters and digits that are hard to confuse. */
     private static final String ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 
@@ -43,12 +39,14 @@ final class Invitation implements Answer.Handler {
     private final String code;
     private final Deadline expiry;
     private final Answer.Handler here;
+    private final Handlers handlers;
 
     /**
      * @param here runs a command on this node
      * @param valid how long the code is good
      */
-    Invitation(Answer.Handler here, Duration valid) {
+    Invitation(Answer.Handler here, Handlers handlers, Duration valid) {
+        this.handlers = handlers;
         this.here = here;
         expiry = Deadline.after(valid);
         var random = new SecureRandom();
@@ -87,7 +85,7 @@ final class Invitation implements Answer.Handler {
             }
             return 0;
         }
-        if (!ALLOWED.contains(operation)) {
+        if (!handlers.has(operation, Routing.OPEN_TO_INVITER)) {
             answer.error(NOT_ALLOWED);
             return 1;
         }

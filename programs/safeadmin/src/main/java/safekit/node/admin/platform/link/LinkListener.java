@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.protocol.wire.ClusterKey;
+import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.cluster.Cluster;
 import safekit.node.local.Answer;
 
@@ -15,14 +16,16 @@ import safekit.node.local.Answer;
  */
 public final class LinkListener implements AutoCloseable {
     private final Answer.Handler here;
+    private final Handlers handlers;
     private boolean inCluster;
     private @Nullable LinkServer server;
 
     /**
      * @param here runs a request on this node
      */
-    public LinkListener(Answer.Handler here) {
+    public LinkListener(Answer.Handler here, Handlers handlers) {
         this.here = here;
+        this.handlers = handlers;
     }
 
     /** From now on this is the cluster; null when there is none. */
@@ -36,7 +39,7 @@ public final class LinkListener implements AutoCloseable {
         close();
         byte[] key = to == null ? null : to.key().bytes();
         if (to != null && key != null) {
-            server = new LinkServer(to.config().port(), ClusterKey.of(key), here);
+            server = new LinkServer(to.config().port(), ClusterKey.of(key), here, handlers);
         }
     }
 
@@ -52,8 +55,10 @@ public final class LinkListener implements AutoCloseable {
                     .advise("run this command on the new node");
         }
         close();
-        var invitation = new Invitation(here, validity);
-        server = new LinkServer(Invitation.PORT, Invitation.key(invitation.code()), invitation);
+        var invitation = new Invitation(here, handlers, validity);
+        server =
+                new LinkServer(
+                        Invitation.PORT, Invitation.key(invitation.code()), invitation, handlers);
         return invitation.code();
     }
 

@@ -67,7 +67,7 @@ public final class NodeConnector {
     }
 
     /** Like {@link #connect}, but the lans share this time, so that a dead one hides no other. */
-    MessageChannel connectWithin(String node, Duration limit) throws CommandFailed {
+    public MessageChannel connectWithin(String node, Duration limit) throws CommandFailed {
         return connect(node, limit.dividedBy(Math.max(1, addresses(node).size())), limit);
     }
 

@@ -3,31 +3,27 @@ package safekit.node.admin.platform.link;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import safekit.api.Arguments;
 import safekit.api.Caller;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Role;
-import safekit.api.catalog.ArbiterOperations;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.Heart;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Dispatcher;
+import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.operation.Handlers.Routing;
+import safekit.node.admin.platform.table.KnownNodes;
 import safekit.node.cluster.Cluster;
 import safekit.node.local.Answer;
 
 /** Forwards a call to the nodes that its {@code -H} option names. */
-public record NodeForwarder(NodeClient client) implements Dispatcher.Forwarder {
-    /** Released versions print a banner before each node's JSON for these. */
-    private static final Set<String> JSON_WITH_BANNERS = Set.of("status", "healthcheck");
-
-    /** Run on two nodes at once, these would refuse each other's delivery. */
-    private static final Set<String> CHANGE_BOTH_NODES =
-            Set.of(ArbiterOperations.ADD.name(), ArbiterOperations.REMOVE.name());
+public record NodeForwarder(NodeClient client, Handlers handlers, KnownNodes known)
+        implements Dispatcher.Forwarder {
 
     /** Whether a web request is for one named node, and gets its JSON without a wrapper. */
     public static boolean wantsPlainAnswer(Arguments<?> arguments) {
@@ -48,11 +44,13 @@ public record NodeForwarder(NodeClient client) implements Dispatcher.Forwarder {
             throw CommandFailed.invalid(name + " does not end, so it follows one node only")
                     .advise("%s", "safekit -H %s %s".formatted(nodes.getFirst(), name));
         }
-        if (CHANGE_BOTH_NODES.contains(name) && nodes.size() > 1) {
+        if (handlers.has(name, Routing.CHANGES_BOTH_NODES) && nodes.size() > 1) {
             throw CommandFailed.invalid(name + " changes both nodes of the mirror by itself")
                     .advise("run it on one of them, without -H");
         }
-        boolean json = call.get(Common.OUTPUT).equals("json") && !JSON_WITH_BANNERS.contains(name);
+        boolean json =
+                call.get(Common.OUTPUT).equals("json")
+                        && !handlers.has(name, Routing.JSON_WITH_BANNERS);
         Role role = call.caller().role();
         Arguments<?> forwarded =
                 call.arguments()
@@ -75,8 +73,8 @@ public record NodeForwarder(NodeClient client) implements Dispatcher.Forwarder {
     }
 
     /**
-     * For a command about one module, {@code "*"} omits its arbiter and its replica, which do not
-     * have it.
+     * For a command about one module, {@code "*"} omits the nodes that work for it without having
+     * it, such as its arbiter.
      */
     private List<String> nodes(Call call, Cluster cluster) throws IOException, CommandFailed {
         String named = call.get(Common.NODES);
@@ -84,7 +82,7 @@ public record NodeForwarder(NodeClient client) implements Dispatcher.Forwarder {
         String module = call.arguments().moduleName();
         var modules = new Modules(client.home());
         if (named.strip().equals("*") && modules.configured().contains(module)) {
-            nodes.remove(modules.replicaNode(module));
+            nodes.removeAll(known.without(module));
             ModuleConfig config = modules.readable(module);
             Heart heart = config == null ? null : config.heart();
             Arbiter arbiter = heart == null ? null : heart.arbiter();

@@ -2,7 +2,6 @@ package safekit.node.admin.platform.module;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -209,16 +208,5 @@ public record Modules(Home home) {
                                                         + (services.isEmpty()
                                                                 ? "none"
                                                                 : String.join(", ", services))));
-    }
-
-    /**
-     * The node that has the module's replica, and therefore not the module; empty if there is none.
-     */
-    public String replicaNode(String name) throws IOException {
-        try {
-            return Files.readString(home(name).replicaNode()).strip();
-        } catch (NoSuchFileException none) {
-            return "";
-        }
     }
 }

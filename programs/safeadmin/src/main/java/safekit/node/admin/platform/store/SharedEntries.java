@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.account.EncodedEntries;
 import safekit.api.catalog.AccountOperations;
-import safekit.api.catalog.ClusterOperations;
 import safekit.core.web.SharedState;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.cluster.Cluster;
@@ -139,7 +138,11 @@ public final class SharedEntries implements AutoCloseable {
         handlers.add(
                 AccountOperations.EXCHANGE,
                 call -> new EncodedEntries(receive(call.get(AccountOperations.STATE))));
-        handlers.guard(ClusterOperations.JOIN, _ -> exchange.beforeJoin());
+    }
+
+    /** Call this before another node joins the cluster. */
+    public void beforeJoin() {
+        exchange.beforeJoin();
     }
 
     /** Merges the encoded state of another node, and returns the result. */

@@ -6,18 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.linux.file.DurableFile;
-import safekit.node.admin.platform.module.Handover;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.ExitCode;
@@ -37,24 +35,17 @@ public final class BootStarts {
     private final Modules modules;
     private final Supervisor supervisor;
     private final ScheduledExecutorService scheduler;
-    private final Consumer<String> beforeStart;
-    private final Predicate<String> isDelayed;
+    private final List<? extends StartRules> features;
 
     /** The command for each module that still has to start. */
     private final Map<String, ModuleCommand> pending = new TreeMap<>();
 
-    /**
-     * @param beforeStart is called with each module before it starts, and may wait
-     * @param isDelayed whether a start with the machine has to wait
-     */
     public BootStarts(
             Modules modules,
             Supervisor supervisor,
             ScheduledExecutorService scheduler,
-            Consumer<String> beforeStart,
-            Predicate<String> isDelayed) {
-        this.isDelayed = isDelayed;
-        this.beforeStart = beforeStart;
+            List<? extends StartRules> features) {
+        this.features = features;
         this.modules = modules;
         this.supervisor = supervisor;
         this.scheduler = scheduler;
@@ -78,11 +69,7 @@ public final class BootStarts {
                     DurableFile.write(file, RAN);
                 }
                 boolean atBoot = newBoot && !ranUnmarked;
-                boolean starts =
-                        atBoot
-                                ? supervisor.settings().startsAtBoot(module)
-                                        && !new Handover(module).isPending()
-                                : Files.exists(file);
+                boolean starts = atBoot ? startsAtBoot(module) : Files.exists(file);
                 if (starts && atBoot) {
                     pending.put(name, ModuleCommand.WITH_MACHINE);
                     DurableFile.write(file, WITH_MACHINE);
@@ -134,7 +121,7 @@ public final class BootStarts {
 
     /** Called before somebody starts the module. It may get a newer configuration first. */
     public void prepare(String module) {
-        beforeStart.accept(module);
+        features.forEach(feature -> feature.beforeModuleStart(module));
     }
 
     /** Whether the module still has to start. */
@@ -167,7 +154,8 @@ public final class BootStarts {
 
     /** A failed start is retried, because a full disk or another command can block it for long. */
     private void start(String name) {
-        if (awaitsFirstStart(name) && isDelayed.test(name)) {
+        if (awaitsFirstStart(name)
+                && features.stream().anyMatch(each -> each.delaysStartAtBoot(name))) {
             Future<?> _ =
                     scheduler.schedule(() -> start(name), DELAY_MILLIS, TimeUnit.MILLISECONDS);
         } else if (awaits(name)) {
@@ -199,6 +187,14 @@ public final class BootStarts {
             LOG.log(ERROR, "module {0} does not start yet: {1}", name, e);
             Future<?> _ = scheduler.schedule(() -> start(name), RETRY_SECONDS, TimeUnit.SECONDS);
         }
+    }
+
+    private boolean startsAtBoot(ModuleHome module) throws IOException {
+        boolean starts = supervisor.settings().startsAtBoot(module);
+        for (StartRules feature : features) {
+            starts = starts && !feature.skipsStartAtBoot(module);
+        }
+        return starts;
     }
 
     private static Path file(ModuleHome module) {

@@ -1,7 +1,9 @@
 package safekit.node.admin.platform.supervision;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,11 +12,8 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.diagnostics.message.Message;
-import safekit.core.diagnostics.status.InterruptedRestore;
-import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.core.replication.volume.WrongVolume;
-import safekit.node.admin.platform.module.ReleaseScript;
 import safekit.node.admin.platform.module.Requirements;
 import safekit.node.admin.platform.volume.Volumes;
 import safekit.node.home.ModuleHome;
@@ -26,6 +25,11 @@ import safekit.node.store.ModuleLog;
  */
 final class StartConditions {
     private final Map<String, String> logged = new TreeMap<>();
+    private final List<? extends StartRules> features;
+
+    StartConditions(List<? extends StartRules> features) {
+        this.features = features;
+    }
 
     /** Fails with the reason when the machine lacks something that the module needs. */
     void require(ModuleHome module, @Nullable ModuleConfig config, ModuleCommand command)
@@ -34,7 +38,9 @@ final class StartConditions {
         if (unmet.isEmpty()) {
             logged.remove(module.name());
             if (config != null) {
-                new ReleaseScript(module, config).reclaim();
+                for (StartRules feature : features) {
+                    feature.prepareStart(module, config);
+                }
             }
             return;
         }
@@ -50,29 +56,14 @@ final class StartConditions {
     }
 
     /** The volumes come first: without its volume a directory is missing, but must not be made. */
-    private static String unmet(ModuleHome module, ModuleConfig config, ModuleCommand command)
+    private String unmet(ModuleHome module, ModuleConfig config, ModuleCommand command)
             throws IOException {
-        if (Files.exists(module.releasing())) {
-            return "it is being released. If that was interrupted, finish it with safekit module release -m "
-                    + module.name();
+        var obstacles = new ArrayList<StartObstacle>();
+        for (StartRules feature : features) {
+            obstacles.addAll(feature.startObstacles(module, command));
         }
-        if (Files.exists(module.moved())) {
-            return Files.readString(module.moved()).strip();
-        }
-        boolean restoring = Files.exists(module.restoring());
-        List<String> lines = restoring ? Files.readAllLines(module.restoring()) : List.of();
-        // A full resync from a primary replaces the incomplete files.
-        boolean resyncs =
-                lines.size() > 1 && command.command() == Command.second && command.fullsync();
-        if (restoring && !resyncs) {
-            return "the restore of a backup has not finished. If it was interrupted, repeat it with %s. To go back instead, %sdelete %s"
-                    .formatted(
-                            InterruptedRestore.command(
-                                    lines.isEmpty() ? "ID" : lines.getFirst(), module.name()),
-                            lines.size() < 2
-                                    ? ""
-                                    : "put the files from %s in place and ".formatted(lines.get(1)),
-                            module.restoring());
+        if (!obstacles.isEmpty()) {
+            return Collections.min(obstacles, Comparator.comparing(StartObstacle::kind)).reason();
         }
         Volumes volumes = Volumes.inspect(module, config);
         for (WrongVolume wrong : volumes.wrong()) {

@@ -48,7 +48,7 @@ public final class Supervisor implements AutoCloseable {
     private final Supplier<String> nodeName;
     private final Map<String, SupervisedProcess> running = new TreeMap<>();
     private final RestartBackoff backoff = new RestartBackoff();
-    private final StartConditions conditions = new StartConditions();
+    private final StartConditions conditions;
     private final ScheduledExecutorService scheduler = Threads.scheduler("restart");
     private final Map<String, LifeCheck> lifeChecks = new ConcurrentHashMap<>();
     private final Set<String> reserved = new HashSet<>();
@@ -66,6 +66,7 @@ public final class Supervisor implements AutoCloseable {
             Launcher launcher,
             HeartbeatProxies proxies,
             Cleaner cleaner,
+            List<? extends StartRules> features,
             Supplier<String> nodeName) {
         this.modules = modules;
         this.settings = new ModuleSettings(modules, new MembershipPublisher());
@@ -73,6 +74,7 @@ public final class Supervisor implements AutoCloseable {
         this.launcher = launcher;
         this.proxies = proxies;
         this.cleaner = cleaner;
+        this.conditions = new StartConditions(features);
         this.nodeName = nodeName;
     }
 

@@ -1,7 +1,6 @@
 package safekit.node.admin.platform.table;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,7 +24,24 @@ import safekit.node.setup.PairFile;
  * @param modules the directory of the installed modules, for messages
  */
 public record KnownNodes(
-        Path modules, ClusterCommands cluster, ClusterMembers members, LocalTable own) {
+        Path modules,
+        ClusterCommands cluster,
+        ClusterMembers members,
+        LocalTable own,
+        List<? extends Placement> features) {
+    /** What a feature knows about the nodes of a module. */
+    public interface Placement {
+        /** Whether no other node has this module, whatever its configuration says. */
+        default boolean isOnlyHere(ModuleHome module) {
+            return false;
+        }
+
+        /** The nodes that work for this module without having it. */
+        default List<String> nodesWithout(String module) throws IOException {
+            return List.of();
+        }
+    }
+
     @FunctionalInterface
     public interface LocalTable {
         /** The table of this node, which lists only configured modules. */
@@ -56,7 +72,7 @@ public record KnownNodes(
     /** Like {@link #of(ModuleHome)}, with {@link #tables} that were read once for many modules. */
     public List<String> of(ModuleHome module, List<MemberTable> tables)
             throws IOException, CommandFailed {
-        if (Files.exists(module.replicaSite())) {
+        if (features.stream().anyMatch(feature -> feature.isOnlyHere(module))) {
             return List.of(cluster.required().ownNode());
         }
         List<String> pair = PairFile.read(module).nodes();
@@ -70,6 +86,15 @@ public record KnownNodes(
             }
         }
         return all;
+    }
+
+    /** See {@link Placement#nodesWithout}. */
+    public List<String> without(String module) throws IOException {
+        var nodes = new ArrayList<String>();
+        for (Placement feature : features) {
+            nodes.addAll(feature.nodesWithout(module));
+        }
+        return nodes;
     }
 
     /** The other node of a mirror; empty while it is not known. */

@@ -44,7 +44,10 @@ class SingleNodeTest implements MessageChannel {
     private volatile Answer.Handler node2 = (_, _) -> 0;
     private final LinkServer server =
             new LinkServer(
-                    0, ClusterKey.of(KEY), (request, answer) -> node2.answer(request, answer));
+                    0,
+                    ClusterKey.of(KEY),
+                    (request, answer) -> node2.answer(request, answer),
+                    new Handlers());
     private final NodeSession.Opener sessions;
 
     SingleNodeTest() throws IOException, CommandFailed {

@@ -1,4 +1,4 @@
-package safekit.node.admin.platform.link;
+package safekit.node.admin.config;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +10,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.Result;
 import safekit.api.catalog.DraftOperations;
+import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.module.EditableFiles;
 import safekit.node.admin.platform.operation.Call;
 

@@ -1,4 +1,4 @@
-package safekit.node.admin.platform.module;
+package safekit.node.admin.control;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +8,9 @@ import safekit.api.CommandFailed;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.linux.file.DurableFile;
+import safekit.node.admin.platform.module.CommandScript;
+import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.module.OptionalFiles;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 import safekit.node.store.GenerationFile;

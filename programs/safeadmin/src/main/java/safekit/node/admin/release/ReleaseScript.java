@@ -1,4 +1,4 @@
-package safekit.node.admin.platform.module;
+package safekit.node.admin.release;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,13 +17,14 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.ha.release.ReleaseChoice;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.process.Program;
+import safekit.node.admin.platform.module.OptionalFiles;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 import safekit.node.script.Scripts;
 
 /** Runs SAFEBIN/release, which hands a module's application over to systemd, or blocks it. */
-public record ReleaseScript(ModuleHome module, ModuleConfig config) {
+record ReleaseScript(ModuleHome module, ModuleConfig config) {
     private static final Path UNITS = Path.of("/etc/systemd/system");
     private static final Duration RECLAIM_TIMEOUT = Duration.ofSeconds(15);
     private static final int STILL_RUNNING = 75;
@@ -34,7 +35,7 @@ public record ReleaseScript(ModuleHome module, ModuleConfig config) {
      *
      * @param action plan or apply
      */
-    public String run(
+    String run(
             String action,
             ReleaseChoice.Accepted choice,
             Cluster cluster,
@@ -56,7 +57,7 @@ public record ReleaseScript(ModuleHome module, ModuleConfig config) {
     }
 
     /** Before a module starts: a block from an earlier release would make its failover fail. */
-    public void reclaim() throws IOException, CommandFailed {
+    void reclaim() throws IOException, CommandFailed {
         boolean found = !OptionalFiles.list(UNITS, "*-standalone.service").isEmpty();
         for (Path dropIns : OptionalFiles.list(UNITS, "*.d")) {
             found |= !OptionalFiles.list(dropIns, "safekit-released-*.conf").isEmpty();

@@ -1,4 +1,4 @@
-package safekit.node.admin.platform.link;
+package safekit.node.admin.config.local;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -10,12 +10,13 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.ArbiterOperations;
 import safekit.api.cluster.ModuleProtection;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.node.admin.platform.link.NodeConnector;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.Home;
 import safekit.node.local.MessageChannel;
 
 /** Asks another node about its protection against split brain. */
-public final class ProtectionSupport {
+final class ProtectionSupport {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(4);
 
     private ProtectionSupport() {}
@@ -26,7 +27,7 @@ public final class ProtectionSupport {
      *
      * @param feature "an arbiter" or "fencing", for the message
      */
-    public static void require(Home home, Cluster cluster, String node, String feature)
+    static void require(Home home, Cluster cluster, String node, String feature)
             throws CommandFailed {
         int exitCode =
                 ask(home, cluster, node, ArbiterOperations.PROBE.arguments(), new StringBuilder());
@@ -42,8 +43,8 @@ public final class ProtectionSupport {
     }
 
     /** How the node protects this module; null if its release cannot report that. */
-    public static @Nullable ModuleProtection of(
-            Home home, Cluster cluster, String node, String module) throws CommandFailed {
+    static @Nullable ModuleProtection of(Home home, Cluster cluster, String node, String module)
+            throws CommandFailed {
         var output = new StringBuilder();
         var question = ArbiterOperations.PROTECTION.forModule(module);
         return ask(home, cluster, node, question, output) == 0
