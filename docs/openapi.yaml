@@ -8338,7 +8338,7 @@ paths:
                   - en
                   - fr
                   default: en
-                  description: The language of the findings about checkers, services and addresses in use
+                  description: The language of the warnings
               additionalProperties: false
             example: {}
           application/octet-stream: {}
@@ -8398,7 +8398,7 @@ paths:
                   - en
                   - fr
                   default: en
-                  description: The language of the findings about checkers, services and addresses in use
+                  description: The language of the warnings
                 nodes:
                   type: string
                   default: '*'

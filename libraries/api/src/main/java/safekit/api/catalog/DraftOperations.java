@@ -58,8 +58,7 @@ public final class DraftOperations {
     public static final Parameter<String> LANGUAGE =
             Parameter.choice("language", "en", "fr")
                     .withDefault("en")
-                    .described(
-                            "the language of the findings about checkers, services and addresses in use");
+                    .described("the language of the warnings");
 
     /** Between daemons: the change includes a start script. */
     public static final Parameter<Boolean> START_SCRIPTS = Parameter.flag("startscripts");

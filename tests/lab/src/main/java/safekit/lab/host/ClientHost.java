@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  */
 public final class ClientHost {
     private static final Pattern RECEIVED = Pattern.compile(" (\\d+) received");
-    private static final int MORE = 110;
-    private static final int MOST = 80;
+    private static final int FIRST_EXTRA_HOST = 110;
+    private static final int MAX_ADDRESSES = 80;
 
     private final NetworkNamespace network;
     private final Lan lan;
@@ -31,11 +31,12 @@ public final class ClientHost {
      * client.
      */
     public List<InetAddress> addresses(int count) {
-        if (count > MOST) {
-            throw new IllegalArgumentException("a client has " + MOST + " addresses at most");
+        if (count > MAX_ADDRESSES) {
+            throw new IllegalArgumentException(
+                    "a client has " + MAX_ADDRESSES + " addresses at most");
         }
         while (addresses.size() < count) {
-            String next = lan.address(MORE + addresses.size());
+            String next = lan.address(FIRST_EXTRA_HOST + addresses.size());
             network.ip("addr add " + next + "/32 dev " + lan.hostInterface());
             addresses.add(literal(next));
         }
@@ -67,8 +68,8 @@ public final class ClientHost {
 
     /** Sends this many pings and counts those that are answered within a second. */
     public int answers(String address, int pings) {
-        String told = exec("ping", "-i", "0.2", "-W", "1", "-c", "" + pings, address).out();
-        Matcher received = RECEIVED.matcher(told);
+        String output = exec("ping", "-i", "0.2", "-W", "1", "-c", "" + pings, address).out();
+        Matcher received = RECEIVED.matcher(output);
         return received.find() ? Integer.parseInt(received.group(1)) : 0;
     }
 
