@@ -111,7 +111,7 @@ final class Delivery {
             closeChannel();
             files.forget(subscription);
         } catch (IOException e) {
-            files.log(name() + ": " + Failures.describe(e));
+            files.log(name() + ": cannot delete the stored progress: " + Failures.describe(e));
         }
     }
 

@@ -1,5 +1,7 @@
 package safekit.linux.file;
 
+import static java.lang.System.Logger.Level.WARNING;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -152,7 +154,7 @@ public final class SpaceReserve {
             }
         } catch (IOException failure) {
             if (!isFull(failure)) {
-                LOG.log(System.Logger.Level.WARNING, "the space reserve: {0}", failure);
+                LOG.log(WARNING, "cannot refill the space reserve: {0}", failure);
             }
         }
     }

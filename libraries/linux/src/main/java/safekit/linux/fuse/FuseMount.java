@@ -279,7 +279,9 @@ public final class FuseMount implements Closeable {
         } catch (IOException noControl) {
             // Without fusectl, the connection ends when its last user leaves.
             System.getLogger(FuseMount.class.getName())
-                    .log(System.Logger.Level.INFO, noControl.getMessage());
+                    .log(
+                            System.Logger.Level.INFO,
+                            "cannot abort the FUSE connection: " + noControl.getMessage());
         }
         boolean _ = session.awaitEnd(Duration.ofMillis(Long.MAX_VALUE));
         free();

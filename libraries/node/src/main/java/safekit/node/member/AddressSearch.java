@@ -1,5 +1,7 @@
 package safekit.node.member;
 
+import static java.lang.System.Logger.Level.ERROR;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -54,7 +56,7 @@ public final class AddressSearch {
             }
             if (first) {
                 String names = String.join(", ", missing);
-                LOG.log(System.Logger.Level.ERROR, "not resolved yet: {0}", names);
+                LOG.log(ERROR, "cannot resolve these host names yet: {0}", names);
             }
             boolean _ = closed.await(RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }

@@ -229,7 +229,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         try {
             parts.scripts().pruneUserlogs();
         } catch (IOException unreadable) {
-            parts.journal().trace("old userlogs remain: " + unreadable.getMessage(), 0);
+            parts.journal().trace("cannot delete old userlogs: " + unreadable.getMessage(), 0);
         }
     }
 
@@ -267,7 +267,10 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
             try {
                 OrphanedScript.ofProgram(parts.home(), "proc." + name).end();
             } catch (IOException survives) {
-                parts.journal().trace("the handler of " + name + ": " + survives.getMessage(), 0);
+                parts.journal()
+                        .trace(
+                                "cannot kill the handler of " + name + ": " + survives.getMessage(),
+                                0);
             }
         }
     }

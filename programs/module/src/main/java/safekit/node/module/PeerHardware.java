@@ -127,7 +127,7 @@ final class PeerHardware {
                 found.add(MacAddress.parse(each));
             }
         } catch (IOException | IllegalArgumentException damaged) {
-            LOG.log(WARNING, "the hardware addresses of the peer: {0}", damaged);
+            LOG.log(WARNING, "cannot read the saved MAC addresses of the peer: {0}", damaged);
         }
         return found;
     }

@@ -1,5 +1,7 @@
 package safekit.node.module;
 
+import static java.lang.System.Logger.Level.ERROR;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,7 +113,7 @@ final class ScriptWindows {
                 }
             }
         } catch (IOException failed) {
-            LOG.log(System.Logger.Level.ERROR, "virtual host names: {0}", failed);
+            LOG.log(ERROR, "cannot record whether the virtual host names are in use: {0}", failed);
         }
     }
 }

@@ -90,7 +90,7 @@ final class ScheduledBackups implements ProblemBoard.Source {
                         reason ->
                                 LOG.log(
                                         System.Logger.Level.WARNING,
-                                        "backup of {0}: {1}",
+                                        "the scheduled backup of {0} has failed: {1}",
                                         module,
                                         reason));
             }

@@ -90,7 +90,10 @@ final class UnfinishedCluster implements ClusterDelivery.Progress, AutoCloseable
                 tryIn(1, change);
             }
         } catch (IOException damaged) {
-            LOG.log(System.Logger.Level.ERROR, "{0}", damaged.getMessage());
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "cannot resume an interrupted cluster change: {0}",
+                    damaged.getMessage());
         }
     }
 
@@ -122,7 +125,10 @@ final class UnfinishedCluster implements ClusterDelivery.Progress, AutoCloseable
         }
         String text = String.join("\n", reports.lines());
         if (!text.isEmpty() && !text.equals(lastFailure)) {
-            LOG.log(System.Logger.Level.WARNING, "the interrupted -G: {0}", text);
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "resuming an interrupted cluster change (-G): {0}",
+                    text);
         }
         lastFailure = text;
         if (!finished) {

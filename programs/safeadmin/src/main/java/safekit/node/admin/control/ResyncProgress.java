@@ -1,5 +1,7 @@
 package safekit.node.admin.control;
 
+import static java.lang.System.Logger.Level.DEBUG;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -80,7 +82,7 @@ final class ResyncProgress {
                     100,
                     seconds.matches("[0-9]{1,18}") ? Long.parseLong(seconds) : -1);
         } catch (IOException | CommandFailed e) {
-            LOG.log(System.Logger.Level.DEBUG, "no resync progress of {0}: {1}", module, e);
+            LOG.log(DEBUG, "cannot read the resync progress of {0}: {1}", module, e);
             return null;
         }
     }

@@ -1,5 +1,9 @@
 package safekit.node.admin.coverage;
 
+import static java.lang.System.Logger.Level.DEBUG;
+import static java.lang.System.Logger.Level.ERROR;
+import static java.lang.System.Logger.Level.INFO;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,7 +73,7 @@ final class ClosedFiles {
                 started().watch(Path.of(mount.point()));
             } catch (IOException unsupported) {
                 LOG.log(
-                        System.Logger.Level.INFO,
+                        INFO,
                         "on {0}, unreplicated data is noticed only in files that stay open: {1}",
                         mount.point(),
                         unsupported.getMessage());
@@ -87,7 +91,7 @@ final class ClosedFiles {
                 Mount mount = Objects.requireNonNull(mounts.containing(place));
                 started().watch(Path.of(mount.point()), place);
             } catch (IOException removedOrUnsupported) {
-                LOG.log(System.Logger.Level.DEBUG, "{0}: {1}", place, removedOrUnsupported);
+                LOG.log(DEBUG, "cannot watch {0} for writes: {1}", place, removedOrUnsupported);
             }
         }
     }
@@ -132,10 +136,7 @@ final class ClosedFiles {
                 }
             }
         } catch (IOException e) {
-            LOG.log(
-                    System.Logger.Level.ERROR,
-                    "unreplicated data is now noticed only in files that stay open",
-                    e);
+            LOG.log(ERROR, "unreplicated data is now noticed only in files that stay open", e);
         }
     }
 

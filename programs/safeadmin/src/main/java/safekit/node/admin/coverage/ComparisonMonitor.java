@@ -122,7 +122,10 @@ public final class ComparisonMonitor {
             return listings.start(module.name(), LISTING_TIMEOUT, () -> list(module, config))
                     .await();
         } catch (TimeoutException | IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "what stays behind is not listed anew", e);
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "cannot update the list of files that a failover leaves behind",
+                    e);
             return watch(module.name()).leftBehind;
         }
     }

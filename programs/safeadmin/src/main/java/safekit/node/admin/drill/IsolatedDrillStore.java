@@ -1,5 +1,8 @@
 package safekit.node.admin.drill;
 
+import static java.lang.System.Logger.Level.DEBUG;
+import static java.lang.System.Logger.Level.ERROR;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -90,11 +93,7 @@ public final class IsolatedDrillStore {
             unwritten.remove(module);
         } catch (IOException e) {
             unwritten.put(module, next);
-            LOG.log(
-                    System.Logger.Level.ERROR,
-                    "the isolated drill of {0} cannot be stored: {1}",
-                    module,
-                    e);
+            LOG.log(ERROR, "the isolated drill of {0} cannot be stored: {1}", module, e);
         }
         board.refreshSoon();
     }
@@ -115,7 +114,7 @@ public final class IsolatedDrillStore {
             boolean _ = context.client().runIfKnown(setup.primary(), request, TIMEOUT);
             shared.put(setup.module(), stored);
         } catch (IOException | CommandFailed e) {
-            LOG.log(System.Logger.Level.DEBUG, "{0} lacks a drill record: {1}", setup.primary(), e);
+            LOG.log(DEBUG, "cannot send the drill record to {0}: {1}", setup.primary(), e);
         }
     }
 }

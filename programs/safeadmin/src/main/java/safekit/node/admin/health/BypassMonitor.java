@@ -156,7 +156,10 @@ public final class BypassMonitor implements ProblemBoard.Source {
                     try {
                         String _ = context.client().run(self, arguments, LOG_TIMEOUT);
                     } catch (IOException | CommandFailed failed) {
-                        LOG.log(System.Logger.Level.WARNING, problem.what(), failed);
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "cannot write to the module log: " + problem.what(),
+                                failed);
                     }
                 });
     }

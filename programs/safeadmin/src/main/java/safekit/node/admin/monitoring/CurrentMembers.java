@@ -1,5 +1,7 @@
 package safekit.node.admin.monitoring;
 
+import static java.lang.System.Logger.Level.DEBUG;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -43,7 +45,7 @@ public final class CurrentMembers {
                     try {
                         members.put(node, answer.await());
                     } catch (IOException | TimeoutException e) {
-                        LOG.log(System.Logger.Level.DEBUG, "status of {0}: {1}", node, e);
+                        LOG.log(DEBUG, "cannot get the status of {0}: {1}", node, e);
                     }
                 });
         return members;

@@ -236,7 +236,7 @@ public final class StatusHandlers {
         } catch (IOException | CommandFailed e) {
             // A configuration may just be changing. An error that lasts makes status itself fail.
             System.getLogger(StatusHandlers.class.getName())
-                    .log(System.Logger.Level.DEBUG, "the problems cannot be dated", e);
+                    .log(System.Logger.Level.DEBUG, "cannot record when the problems began", e);
         }
         return List.of();
     }

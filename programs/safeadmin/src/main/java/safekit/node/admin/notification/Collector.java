@@ -1,5 +1,7 @@
 package safekit.node.admin.notification;
 
+import static java.lang.System.Logger.Level.ERROR;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +104,7 @@ final class Collector implements AutoCloseable {
         Active active = service.active();
         String failure = active == null ? null : attempt(active);
         if (failure != null && !failure.equals(error)) {
-            LOG.log(System.Logger.Level.ERROR, "notifications: {0}", failure);
+            LOG.log(ERROR, "cannot collect the events for notifications: {0}", failure);
         }
         error = failure;
     }

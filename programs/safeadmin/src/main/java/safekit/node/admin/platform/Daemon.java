@@ -1,5 +1,7 @@
 package safekit.node.admin.platform;
 
+import static java.lang.System.Logger.Level.ERROR;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -287,10 +289,7 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
             }
         } catch (CommandFailed e) {
             if (first) {
-                LOG.log(
-                        System.Logger.Level.ERROR,
-                        "the cluster is not used yet: {0}",
-                        e.sentence());
+                LOG.log(ERROR, "the cluster is not used yet: {0}", e.sentence());
                 store.clusterWaiting(cluster.waiting());
                 listener.listen(cluster.waiting());
             }
@@ -303,7 +302,7 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
             loadCluster(false);
             supervisor.clusterChanged(cluster.current() != null);
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.ERROR, "the cluster cannot be read: {0}", e);
+            LOG.log(ERROR, "the cluster cannot be read: {0}", e);
         }
     }
 
@@ -352,7 +351,7 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
                 }
             }
         } catch (IOException | CommandFailed e) {
-            LOG.log(System.Logger.Level.ERROR, "modules whose nodes have changed: {0}", e);
+            LOG.log(ERROR, "cannot update the modules whose peer has changed: {0}", e);
         }
     }
 
@@ -379,7 +378,7 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
                 features.forEach(Feature::modulesChanged);
             }
         } catch (IOException | CommandFailed e) {
-            LOG.log(System.Logger.Level.ERROR, "the module table is not published: {0}", e);
+            LOG.log(ERROR, "the module table is not published: {0}", e);
         }
     }
 

@@ -67,7 +67,10 @@ public final class Housekeeping {
             lastFailure = "";
         } catch (IOException | RuntimeException failure) {
             if (!failure.toString().equals(lastFailure)) {
-                LOG.log(System.Logger.Level.WARNING, "housekeeping: {0}", failure);
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "cannot trim the script logs or refill the space reserve: {0}",
+                        failure);
             }
             lastFailure = failure.toString();
         }

@@ -74,7 +74,7 @@ record ReleaseScript(ModuleHome module, ModuleConfig config) {
             if (!result.succeeded()) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "{0}: its units may still be blocked: {1}",
+                        "cannot unblock the systemd units of {0}: {1}",
                         module.name(),
                         result.output());
             }

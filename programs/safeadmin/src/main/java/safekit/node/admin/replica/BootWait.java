@@ -108,7 +108,7 @@ final class BootWait {
                         } catch (IOException | CommandFailed e) {
                             LOG.log(
                                     System.Logger.Level.DEBUG,
-                                    "{0} has no answer yet: {1}",
+                                    "cannot find out yet whether {0} may start: {1}",
                                     plan.module(),
                                     e);
                         }

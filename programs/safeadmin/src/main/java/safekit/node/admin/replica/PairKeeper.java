@@ -125,7 +125,11 @@ final class PairKeeper {
         try {
             boolean _ = new BucketNotice(nodes, replicas, module).fetch();
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "status reports the bucket of {0}: {1}", module, e);
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "cannot check the bucket of {0} for a promotion: {1}",
+                    module,
+                    e);
         }
     }
 

@@ -239,7 +239,7 @@ public final class ReplicaFeature implements Feature {
         } catch (IOException | CommandFailed e) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "{0}, state of the replica: {1}",
+                    "cannot update whether a replica blocks the start of {0}: {1}",
                     module,
                     e.getMessage());
         }

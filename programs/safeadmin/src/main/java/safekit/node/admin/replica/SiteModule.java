@@ -324,7 +324,11 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
             try {
                 new ChangeRecord(home()).rollBack();
             } catch (CommandFailed failed) {
-                LOG.log(System.Logger.Level.WARNING, "{0}: {1}", name(), failed.sentence());
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "cannot undo the changes that {0} made to this node: {1}",
+                        name(),
+                        failed.sentence());
             }
             nodes.run(
                     nodes.own(),

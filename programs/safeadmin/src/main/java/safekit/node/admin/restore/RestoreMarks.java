@@ -60,7 +60,10 @@ final class RestoreMarks implements ProblemBoard.Source {
                 }
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "interrupted restore: {0}", e.getMessage());
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "cannot unblock the modules of an interrupted restore: {0}",
+                    e.getMessage());
         }
     }
 

@@ -260,7 +260,11 @@ public record ConfigVersions(Modules modules) {
                     numbers.put(module, number(read(module, VERSION)));
                 }
             } catch (IOException damaged) {
-                LOG.log(System.Logger.Level.ERROR, "{0}: {1}", directory(module), damaged);
+                LOG.log(
+                        System.Logger.Level.ERROR,
+                        "cannot read the configuration version in {0}: {1}",
+                        directory(module),
+                        damaged);
             }
         }
         return numbers;

@@ -78,7 +78,11 @@ public final class DeliveryReceiver {
             try {
                 recover(module);
             } catch (IOException damaged) { // The other modules must run.
-                LOG.log(System.Logger.Level.ERROR, "the offer of {0}: {1}", module, damaged);
+                LOG.log(
+                        System.Logger.Level.ERROR,
+                        "cannot recover the interrupted configuration change of {0}: {1}",
+                        module,
+                        damaged);
             }
         }
         Delivery.settleAll(modules, versions);

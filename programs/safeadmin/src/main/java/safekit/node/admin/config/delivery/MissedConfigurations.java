@@ -1,5 +1,8 @@
 package safekit.node.admin.config.delivery;
 
+import static java.lang.System.Logger.Level.ERROR;
+import static java.lang.System.Logger.Level.INFO;
+import static java.lang.System.Logger.Level.WARNING;
 import static safekit.node.admin.platform.link.NodeClient.ROOT;
 
 import java.io.IOException;
@@ -141,7 +144,7 @@ public final class MissedConfigurations {
                 settle(module, seen, first);
             }
         } catch (IOException | CommandFailed e) {
-            warn(module, String.valueOf(e.getMessage()));
+            warn(module, "cannot settle an interrupted configuration change: " + e.getMessage());
         }
     }
 
@@ -152,7 +155,7 @@ public final class MissedConfigurations {
         try {
             names.addAll(versions.offered());
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.ERROR, "the offered configuration cannot be read: {0}", e);
+            LOG.log(ERROR, "the offered configuration cannot be read: {0}", e);
         }
         boolean open = false;
         for (String module : names) {
@@ -178,14 +181,14 @@ public final class MissedConfigurations {
                     || now.key().bytes() == null
                     || catchUp(module, client.sessions(now, ROOT));
         } catch (IOException | CommandFailed e) {
-            warn(module, String.valueOf(e.getMessage()));
+            warn(module, "cannot fetch a missed configuration: " + e.getMessage());
             return false;
         }
     }
 
     private void warn(String module, String what) {
         if (!what.equals(lastWarning.put(module, what))) {
-            LOG.log(System.Logger.Level.WARNING, "module {0}: {1}", module, what);
+            LOG.log(WARNING, "module {0}: {1}", module, what);
         }
     }
 
@@ -267,11 +270,7 @@ public final class MissedConfigurations {
 
     private void apply(String module, String from, ConfigVersions.Stored missed, String self)
             throws IOException, CommandFailed {
-        LOG.log(
-                System.Logger.Level.INFO,
-                "module {0}: fetching a missed configuration from {1}",
-                module,
-                from);
+        LOG.log(INFO, "module {0}: fetching a missed configuration from {1}", module, from);
         var output = new StringBuilder();
         var context =
                 new DeliverySteps.Context(

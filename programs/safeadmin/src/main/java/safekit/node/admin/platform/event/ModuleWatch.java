@@ -1,5 +1,7 @@
 package safekit.node.admin.platform.event;
 
+import static java.lang.System.Logger.Level.DEBUG;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -134,7 +136,7 @@ final class ModuleWatch implements EventReceiver.Sink {
             var receiver = new EventReceiver(EventBuffer.LOCAL, this);
             return opened.ask(WatchWords.request(!adopted), receiver) == 0;
         } catch (IOException ended) {
-            LOG.log(System.Logger.Level.DEBUG, "events of {0}: {1}", module, ended.getMessage());
+            LOG.log(DEBUG, "the event stream of {0} has ended: {1}", module, ended.getMessage());
             return true;
         }
     }
@@ -189,7 +191,7 @@ final class ModuleWatch implements EventReceiver.Sink {
                 open.close();
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "events of {0}: {1}", module, e.getMessage());
+            LOG.log(DEBUG, "cannot close the event stream of {0}: {1}", module, e.getMessage());
         }
     }
 }

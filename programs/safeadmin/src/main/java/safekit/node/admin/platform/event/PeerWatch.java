@@ -1,5 +1,7 @@
 package safekit.node.admin.platform.event;
 
+import static java.lang.System.Logger.Level.DEBUG;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -147,7 +149,7 @@ final class PeerWatch implements EventReceiver.Sink {
         } catch (CommandFailed e) {
             reason = e.sentence();
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "events of {0}: {1}", node, e.getMessage());
+            LOG.log(DEBUG, "the event stream of {0} has ended: {1}", node, e.getMessage());
         }
         if (receiver.lastId() != null) {
             lastId = receiver.lastId();
@@ -182,7 +184,7 @@ final class PeerWatch implements EventReceiver.Sink {
                 connection.close();
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "events of {0}: {1}", node, e.getMessage());
+            LOG.log(DEBUG, "cannot close the event stream of {0}: {1}", node, e.getMessage());
         }
         connection = null;
     }

@@ -205,7 +205,10 @@ public final class LinkServer implements AutoCloseable {
             listener.close();
             Interrupts.run(accepting::join); // Until then the kernel may still accept a caller.
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "the port for other nodes: {0}", e.getMessage());
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "cannot close the port for other nodes: {0}",
+                    e.getMessage());
         }
     }
 }

@@ -141,7 +141,11 @@ public record Modules(Home home) {
         try {
             return isConfigured(name) ? ActiveConfig.parse(home.module(name)).value() : null;
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.ERROR, "the module {0}: {1}", name, e.getMessage());
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "cannot read the active configuration of {0}: {1}",
+                    name,
+                    e.getMessage());
             return null;
         }
     }

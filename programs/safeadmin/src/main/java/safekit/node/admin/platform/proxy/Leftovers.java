@@ -69,9 +69,12 @@ public final class Leftovers {
         for (Path directory : FreedDirectories.of(config)) {
             attempt(problems, "detach " + directory, () -> FuseMount.detachDead(directory));
             if (writeProtected) {
-                attempt(problems, "fence " + directory, () -> WriteProtection.raise(directory));
+                attempt(
+                        problems,
+                        "write-protect " + directory,
+                        () -> WriteProtection.raise(directory));
             } else {
-                attempt(problems, "fence " + directory, () -> WriteProtection.lift(directory));
+                attempt(problems, "unprotect " + directory, () -> WriteProtection.lift(directory));
             }
         }
         if (config.farm() != null) {
@@ -106,7 +109,7 @@ public final class Leftovers {
         try {
             step.run();
         } catch (IOException e) {
-            problems.add(what + ": " + e.getMessage());
+            problems.add("cannot " + what + ": " + e.getMessage());
         }
     }
 }

@@ -1,5 +1,8 @@
 package safekit.node.admin.platform.proxy;
 
+import static java.lang.System.Logger.Level.ERROR;
+import static java.lang.System.Logger.Level.WARNING;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,12 +76,12 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
         } catch (StartDeferredException expected) {
             // In a cluster of three nodes, a new mirror learns its peer after its configuration.
             LOG.log(
-                    System.Logger.Level.WARNING,
+                    WARNING,
                     "{0} cannot report its state to a peer yet: {1}",
                     module,
                     expected.getMessage());
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.ERROR, "cannot send heartbeats for {0}: {1}", module, e);
+            LOG.log(ERROR, "cannot send heartbeats for {0}: {1}", module, e);
         }
     }
 
@@ -99,7 +102,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
                 begin(module, deadIncarnation);
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.ERROR, "{0} is not write-protected: {1}", module, e);
+            LOG.log(ERROR, "{0} is not write-protected: {1}", module, e);
         }
     }
 
@@ -119,7 +122,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
         try {
             Interrupts.run(proxy::stop);
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.ERROR, "the stand-in for {0}: {1}", module, e);
+            LOG.log(ERROR, "cannot stop the heartbeat proxy of {0}: {1}", module, e);
         }
         return new Handover(proxy.reservedNanos(), proxy.diedAsPrimary());
     }
@@ -136,7 +139,8 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
     }
 
     private static void logProblems(String module, List<String> problems) {
-        problems.forEach(each -> LOG.log(System.Logger.Level.ERROR, "{0}: {1}", module, each));
+        problems.forEach(
+                each -> LOG.log(ERROR, "the cleanup of {0} is incomplete: {1}", module, each));
     }
 
     @Override
@@ -187,11 +191,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
         try {
             lookForChanges(files, open, written);
         } catch (IOException broken) { // The proxy must start nevertheless.
-            LOG.log(
-                    System.Logger.Level.ERROR,
-                    "{0}: changes cannot be detected: {1}",
-                    files.name(),
-                    broken);
+            LOG.log(ERROR, "{0}: changes cannot be detected: {1}", files.name(), broken);
         }
     }
 
@@ -218,7 +218,11 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
         try {
             return paired(files, config);
         } catch (IOException broken) {
-            LOG.log(System.Logger.Level.ERROR, "{0}: assumed paired: {1}", files.name(), broken);
+            LOG.log(
+                    ERROR,
+                    "cannot read the generation record of {0}, so it counts as paired: {1}",
+                    files.name(),
+                    broken);
             return !config.directories().isEmpty();
         }
     }

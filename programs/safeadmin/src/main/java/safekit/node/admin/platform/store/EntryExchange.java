@@ -83,7 +83,10 @@ final class EntryExchange implements AutoCloseable {
             }
         } catch (IOException e) {
             // The join matters more, and safekit status reports the file.
-            LOG.log(System.Logger.Level.WARNING, "web accounts: {0}", e.getMessage());
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "cannot prepare the web accounts and shared settings for the join: {0}",
+                    e.getMessage());
         }
     }
 
@@ -208,7 +211,10 @@ final class EntryExchange implements AutoCloseable {
             retrySeconds = Math.clamp(2 * retrySeconds, 1, MAX_RETRY_SECONDS);
             // A few failures are normal while a node starts or stops.
             if (retrySeconds == 16) {
-                LOG.log(System.Logger.Level.WARNING, "web accounts not shared: {0}", failure);
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "cannot share the web accounts and settings with all nodes: {0}",
+                        failure);
             }
             boolean _ = wakeUps.tryAcquire(retrySeconds, TimeUnit.SECONDS);
         }

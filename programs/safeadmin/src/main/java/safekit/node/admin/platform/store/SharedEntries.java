@@ -1,5 +1,8 @@
 package safekit.node.admin.platform.store;
 
+import static java.lang.System.Logger.Level.DEBUG;
+import static java.lang.System.Logger.Level.ERROR;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +49,7 @@ public final class SharedEntries implements AutoCloseable {
         try {
             return store.state().get(key);
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "{0}", e.getMessage());
+            LOG.log(DEBUG, "cannot read the shared settings: {0}", e.getMessage());
             return null;
         }
     }
@@ -101,7 +104,7 @@ public final class SharedEntries implements AutoCloseable {
             SharedState _ = store.state();
             return true;
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "{0}", e.getMessage());
+            LOG.log(DEBUG, "cannot read the shared settings: {0}", e.getMessage());
             return false;
         }
     }
@@ -123,7 +126,7 @@ public final class SharedEntries implements AutoCloseable {
                 backups.add(new Backup(file, saved, former, store.state()));
             } catch (IOException e) {
                 // The administrator may edit or delete these files at any time.
-                LOG.log(System.Logger.Level.DEBUG, "{0}: {1}", file, e.getMessage());
+                LOG.log(DEBUG, "cannot read the saved settings in {0}: {1}", file, e.getMessage());
             }
         }
         return backups;
@@ -175,7 +178,10 @@ public final class SharedEntries implements AutoCloseable {
                 SharedState _ = store.update(SharedState::demoted);
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.ERROR, "web accounts: {0}", e.getMessage());
+            LOG.log(
+                    ERROR,
+                    "cannot adapt the web accounts and shared settings to the changed cluster: {0}",
+                    e.getMessage());
         }
         exchange.forgetNodes();
     }

@@ -80,7 +80,7 @@ public final class BootStarts {
                     Files.deleteIfExists(file);
                 }
             } catch (IOException | CommandFailed e) {
-                LOG.log(ERROR, "module {0}, start at boot: {1}", name, e);
+                LOG.log(ERROR, "cannot plan the automatic start of {0}: {1}", name, e);
             }
         }
     }
@@ -147,7 +147,11 @@ public final class BootStarts {
             try {
                 cancel(modules.required(name));
             } catch (CommandFailed uninstalled) {
-                LOG.log(ERROR, "{0}: {1}", name, uninstalled.getMessage());
+                LOG.log(
+                        ERROR,
+                        "cannot cancel the automatic start of {0}: {1}",
+                        name,
+                        uninstalled.getMessage());
             }
         }
     }

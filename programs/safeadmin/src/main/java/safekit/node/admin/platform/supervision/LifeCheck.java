@@ -75,7 +75,11 @@ final class LifeCheck implements AutoCloseable {
                     }
                     askOn(connection);
                 } catch (IOException e) {
-                    LOG.log(System.Logger.Level.DEBUG, "pulse of {0}: {1}", name, e.getMessage());
+                    LOG.log(
+                            System.Logger.Level.DEBUG,
+                            "cannot check whether the process of {0} responds: {1}",
+                            name,
+                            e.getMessage());
                 }
             }
             // Soon, because nobody knows when a new process begins to listen.

@@ -158,7 +158,11 @@ public final class SupervisedProcess {
                     && recorded.running() == null
                     && codeOf(module, recorded.incarnation()) != IN_ORDER;
         } catch (IOException unreadable) {
-            LOG.log(System.Logger.Level.WARNING, "{0}: {1}", module.name(), unreadable);
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "cannot find out whether the last process of {0} crashed: {1}",
+                    module.name(),
+                    unreadable);
             return false;
         }
     }
@@ -323,7 +327,11 @@ public final class SupervisedProcess {
                     return codeOf(module, incarnation);
                 }
             } catch (IOException e) {
-                LOG.log(System.Logger.Level.WARNING, "{0}: {1}", module.name(), e);
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "cannot check whether the adopted process of {0} still runs: {1}",
+                        module.name(),
+                        e);
             }
             Poll.pause(POLL);
         }

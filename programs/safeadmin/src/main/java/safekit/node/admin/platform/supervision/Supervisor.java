@@ -382,7 +382,7 @@ public final class Supervisor implements AutoCloseable {
         try {
             ended(name, process.incarnation(), kind, process.since());
         } catch (IOException | RuntimeException e) {
-            LOG.log(ERROR, "the end of the module " + name, e);
+            LOG.log(ERROR, "cannot handle the exit of the module " + name, e);
         }
     }
 
@@ -398,7 +398,7 @@ public final class Supervisor implements AutoCloseable {
             other.running().writeRecord();
             return true;
         } catch (IOException e) {
-            LOG.log(ERROR, "the lock of the module " + name, e);
+            LOG.log(ERROR, "cannot check which process holds the lock of the module " + name, e);
             return false;
         }
     }

@@ -1,5 +1,6 @@
 package safekit.node.admin.platform.table;
 
+import static java.lang.System.Logger.Level.ERROR;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
@@ -82,7 +83,7 @@ public final class MirrorPairs {
                 onPairChanged.run();
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.ERROR, "the nodes of the mirrors: {0}", e);
+            LOG.log(ERROR, "cannot update which nodes form each mirror: {0}", e);
         }
     }
 
