@@ -45,6 +45,7 @@ help:
 	@echo "make part      the unit tests of a part or package: PART=core PACKAGE=mirror"
 	@echo "make test      the quick tests"
 	@echo "make test-all  every suite, for hours; ARGS=--resume continues it"
+	@echo "make test-routine  the same with a quarter of the host suites; ARGS=--dry-run"
 	@echo "tests/run      any suite, area or single test: see tests/run --help"
 	@echo
 	@echo "make sim       simulates failures: SEEDS=100000, or SEED=7 to replay one"

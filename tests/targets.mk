@@ -5,6 +5,7 @@ only = '$(1)\#$(2)'
 guests = $(foreach release,$(or $(RELEASES),12 13),$(call only,guests/$(1)-$(release),$(2)))
 
 suites.test = quick $(ARGS)
+suites.test-routine = routine $(ARGS)
 suites.test-all = all $(ARGS)
 suites.test-extended = 'unit/*-extended' safety $(ARGS)
 suites.unit = unit $(UNIT_OPTIONS)

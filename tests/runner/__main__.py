@@ -10,13 +10,16 @@ import subprocess
 import sys
 import time
 
-from . import report, results, selection
-from .catalog import CATALOG, Catalog, Refusal, Suite
+from . import report, results, routine, scheduling, selection
+from .catalog import CATALOG, SLOTS_PER_CPU, Catalog, Refusal, Suite
 from .execution import Execution
+from .history import History
 from .results import RESULTS, Result
 
 LAST_SELECTION = RESULTS / "selection"
+LAST_ROUTINE = RESULTS / "routine"
 NAMES = """A NAME is one of:
+  routine     all unit, lab and console suites, and the others in turn or when they are affected
   a set       {sets}
   a kind      {kinds}
   an area     {areas}
@@ -43,14 +46,17 @@ def parse_arguments(catalog: Catalog) -> argparse.Namespace:
     add("--resume", action="store_true",
         help="do not repeat suites that have passed; alone, it continues the last run")
     add("--minutes", type=float, default=math.inf, help="skip suites that would end later")
-    add("--slots", type=int, default=2 * len(os.sched_getaffinity(0)),
+    add("--slots", type=int, default=SLOTS_PER_CPU * len(os.sched_getaffinity(0)),
         help="how much runs side by side (default: two for each CPU)")
-    add("--list", action="store_true", help="only print the selected suites, or all")
+    add("--list", "--dry-run", action="store_true",
+        help="only print the selected suites, or all, and predict the time of their run")
     add("-D", dest="properties", action="append", default=[], metavar="KEY=VALUE",
         help="a system property for Java tests")
     arguments = parser.parse_intermixed_args()
     if arguments.slots < 1:
         parser.error("--slots must be at least 1")
+    if arguments.shard and routine.NAME in arguments.names:
+        parser.error("a routine run has no shards, because each machine selects other suites")
     return arguments
 
 
@@ -75,21 +81,37 @@ def changed_paths(commit: str) -> list[str]:
     return (changed + git("ls-files", "-z", "--others", "--exclude-standard")).split("\0")[:-1]
 
 
-def select(catalog: Catalog, arguments: argparse.Namespace) -> list[Suite]:
-    names = arguments.names
+def select_routine(catalog: Catalog, history: History, resume: bool) -> list[str]:
+    if resume and LAST_ROUTINE.exists():  # Its results have changed whose turn it is.
+        return LAST_ROUTINE.read_text().splitlines()
+    base = routine.base_commit(catalog, history) or "HEAD"
+    try:
+        paths = changed_paths(base)
+    except Refusal:  # The commit may be one of another clone.
+        base = "HEAD"
+        paths = changed_paths(base) if os.path.exists(".git") else []
+    chosen = routine.select(catalog, history, paths)
+    report.routine(chosen, base)
+    return [suite.selector for suite in chosen.suites]
+
+
+def select(catalog: Catalog, history: History, arguments: argparse.Namespace) -> list[Suite]:
+    names = [name for name in arguments.names if name != routine.NAME]
     remembered = []
     if arguments.failed:
         failures = [result for result in results.load().values() if result.status != "passed"]
         remembered = [result.selector for result in failures]
         earlier = [each for result in failures for each in result.properties]
         arguments.properties = arguments.properties or list(dict.fromkeys(earlier))
-    elif not names and arguments.changed is None:
+    elif not arguments.names and arguments.changed is None:
         if arguments.resume and LAST_SELECTION.exists() and not arguments.shard:
             remembered = LAST_SELECTION.read_text().splitlines()
         elif arguments.list or arguments.shard:
             names = ["*"]
         else:
             raise Refusal("Name what to run, as in: tests/run quick. See: tests/run --help")
+    if routine.NAME in arguments.names:
+        remembered += select_routine(catalog, history, arguments.resume)
     existing = {suite.name for suite in catalog.suites}
     remembered = [each for each in remembered if each.partition("#")[0] in existing]
     suites = selection.by_names(catalog, names + remembered)
@@ -99,16 +121,25 @@ def select(catalog: Catalog, arguments: argparse.Namespace) -> list[Suite]:
     return selection.shard(suites, *arguments.shard) if arguments.shard else suites
 
 
-def run(catalog: Catalog, suites: list[Suite], arguments: argparse.Namespace) -> int:
-    LAST_SELECTION.write_text("".join(f"{suite.selector}\n" for suite in suites))
-    due = results.unfinished(suites, arguments.properties) if arguments.resume else suites
+def due_suites(suites: list[Suite], arguments: argparse.Namespace) -> list[Suite]:
+    return results.unfinished(suites, arguments.properties) if arguments.resume else suites
+
+
+def run(
+    catalog: Catalog, history: History, suites: list[Suite], arguments: argparse.Namespace
+) -> int:
+    selectors = "".join(f"{suite.selector}\n" for suite in suites)
+    LAST_SELECTION.write_text(selectors)
+    if routine.NAME in arguments.names:
+        LAST_ROUTINE.write_text(selectors)
+    due = due_suites(suites, arguments)
     for suite in due:
         results.forget(suite)
 
     commit = git("describe", "--always", "--dirty") if os.path.exists(".git") else ""
     seconds = arguments.minutes * 60
     execution = Execution(
-        catalog, arguments.slots, time.monotonic() + seconds, arguments.properties, commit
+        catalog, history, arguments.slots, time.monotonic() + seconds, arguments.properties, commit
     )
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         if signal.getsignal(number) != signal.SIG_IGN:  # As under nohup.
@@ -130,10 +161,14 @@ def run(catalog: Catalog, suites: list[Suite], arguments: argparse.Namespace) ->
 def main() -> int:
     catalog = Catalog(CATALOG.read_text(encoding="utf-8-sig"))
     arguments = parse_arguments(catalog)
-    suites = select(catalog, arguments)
+    history = History.of_machine()
+    suites = select(catalog, history, arguments)
     if arguments.list:
         signal.signal(signal.SIGPIPE, signal.SIG_DFL)
-        report.listing(suites, selection.estimate(catalog, suites, arguments.slots))
+        slots = arguments.slots
+        due = due_suites(suites, arguments)
+        due = selection.fitting(catalog, due, slots, arguments.minutes * 60)
+        report.listing(due, history, slots, scheduling.predict(catalog, due, slots, history))
         return 0
     if not suites:
         print("No suite is selected.")
@@ -146,7 +181,7 @@ def main() -> int:
             raise Refusal(
                 "Another run uses the build of this checkout. Wait for it, or use a second clone."
             ) from error
-        return run(catalog, suites, arguments)
+        return run(catalog, history, suites, arguments)
 
 
 if __name__ == "__main__":

@@ -1,5 +1,6 @@
 """Reads the list of suites. tests/suites.ini describes its own format."""
 import configparser
+import hashlib
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -8,6 +9,7 @@ from pathlib import Path
 CATALOG = Path("tests/suites.ini")
 LAB_TESTS = Path("tests/lab/src/test/java/safekit/lab/acceptance")
 STORIES = Path("programs/console/stories")
+SLOTS_PER_CPU = 2
 
 
 class Refusal(Exception):
@@ -42,6 +44,16 @@ class Suite:
     @property
     def selector(self) -> str:
         return f"{self.name}#{self.filter}" if self.filter else self.name
+
+    @property
+    def file_name(self) -> str:
+        """A filtered suite has its own, so that it never counts for the whole."""
+        digest = hashlib.sha256(self.filter.encode()).hexdigest()[:6]
+        return f"{self.name}.{digest}" if self.filter else self.name
+
+    @property
+    def is_wide(self) -> bool:
+        return self.slots >= SLOTS_PER_CPU
 
     @property
     def cost(self) -> int:

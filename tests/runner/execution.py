@@ -9,7 +9,10 @@ from pathlib import Path
 
 from . import commands, report, results
 from .catalog import Catalog, Suite
+from .cpu import Account, IdleMeter
+from .history import History, Run
 from .results import RESULTS, Result
+from .scheduling import SETTLING_SECONDS, Scheduler
 
 POLL_SECONDS = 0.1
 CLEANUP_SECONDS = 120
@@ -18,8 +21,11 @@ CLEANUP_SECONDS = 120
 class Job:
     """A command with its own process group and log."""
 
-    def __init__(self, command: list[str], log: Path, **variables: str) -> None:
+    def __init__(
+        self, command: list[str], log: Path, account: Account | None, **variables: str
+    ) -> None:
         self.log = log
+        self.account = account
         self._started = time.monotonic()
         self._stopped_at: float | None = None
         log.parent.mkdir(parents=True, exist_ok=True)
@@ -32,6 +38,7 @@ class Job:
                 stdout=output,
                 stderr=output,
                 start_new_session=True,
+                preexec_fn=account.join if account else None,
             )
 
     @property
@@ -69,6 +76,7 @@ class Job:
 @dataclass
 class Execution:
     catalog: Catalog
+    history: History
     slots: int
     deadline: float
     properties: list[str]
@@ -80,22 +88,21 @@ class Execution:
 
     def run(self, suites: list[Suite]) -> None:
         """Stores the result of each suite, unless an interruption or the deadline prevents it."""
-        # Wide suites go first, because narrow ones would take each slot that becomes free.
-        waiting = sorted(self._prepare(suites), key=lambda suite: (-suite.slots, -suite.seconds))
-        total = len(waiting)
+        scheduler = Scheduler(self._prepare(suites), self.slots, self.history)
+        idle_cpus = IdleMeter(SETTLING_SECONDS)
+        total = len(scheduler.waiting)
         running: dict[Suite, Job] = {}
         try:
-            while waiting or running:
-                waiting = [suite for suite in waiting if self._has_time(suite.seconds)]
-                for suite in list(waiting):
-                    if not running or sum(s.slots for s in (*running, suite)) <= self.slots:
-                        waiting.remove(suite)
-                        running[suite] = self._start(suite)
+            while scheduler.waiting or running:
+                scheduler.waiting = [s for s in scheduler.waiting if self._has_time(s.seconds)]
+                for suite in scheduler.start(time.monotonic(), idle_cpus.read()):
+                    running[suite] = self._start(suite)
                 time.sleep(POLL_SECONDS)
                 for suite, job in list(running.items()):
                     if (code := job.exit_code()) is not None:
                         del running[suite]
-                        done = total - len(waiting) - len(running)
+                        scheduler.running.remove(suite)
+                        done = total - len(scheduler.waiting) - len(running)
                         self._finish(suite, job, code, f"{done}/{total}")
                     elif self.interrupted or _hangs(suite, job):
                         job.stop()
@@ -118,7 +125,7 @@ class Execution:
                 continue
             print(f"Preparing {prerequisite.name}", end="")
             log = RESULTS / f"{prerequisite.name}.log"
-            job = Job(commands.shell(prerequisite.command), log, TESTED_PARTS=parts)
+            job = Job(commands.shell(prerequisite.command), log, None, TESTED_PARTS=parts)
             while (code := job.exit_code()) is None:
                 if self.interrupted:
                     job.stop()
@@ -131,16 +138,19 @@ class Execution:
                 reason = f"preparing {prerequisite.name} failed"
                 for suite in dependents:
                     results.save(suite, Result(suite.selector, "skipped", reason, str(log)))
+                    self._record(suite, Run(time.time(), "skipped", self.commit))
                 suites = [suite for suite in suites if suite not in dependents]
         return suites
 
     def _start(self, suite: Suite) -> Job:
         directory = results.directory(suite)
-        job = Job(commands.command(suite, directory.absolute(), self.properties), directory / "log")
+        command = commands.command(suite, directory.absolute(), self.properties)
+        job = Job(command, directory / "log", Account.open())
         report.started(suite, job.log)
         return job
 
     def _finish(self, suite: Suite, job: Job, exit_code: int, progress: str) -> None:
+        cpu_seconds = job.account.close() if job.account else None
         if job.was_stopped and not _hangs(suite, job):
             return
         result = results.evaluate(suite, exit_code)
@@ -149,7 +159,12 @@ class Execution:
         if job.was_stopped:
             result.status, result.reason = "failed", "timed out"
         results.save(suite, result)
-        report.finished(result, progress)
+        self._record(suite, Run(time.time(), result.status, self.commit, job.seconds, cpu_seconds))
+        report.finished(result, cpu_seconds, progress)
+
+    def _record(self, suite: Suite, run: Run) -> None:
+        if not self.properties:  # They change the size of a suite.
+            self.history.add(suite, run)
 
 
 def _hangs(suite: Suite, job: Job) -> bool:

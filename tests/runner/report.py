@@ -5,7 +5,9 @@ from itertools import filterfalse
 from pathlib import Path
 
 from .catalog import Suite
+from .history import History
 from .results import Result
+from .routine import Routine
 
 LONG_SECONDS = 300
 # Lines of Maven and its JVM, and stack frames of libraries.
@@ -21,12 +23,32 @@ def _name(selector: str) -> str:
     return f"{name} (filtered)" if only else name
 
 
-def listing(suites: list[Suite], seconds: float) -> None:
-    print(f"{'SUITE':<42}{'AREA':<15}{'TIME':>6}  PREREQUISITES")
+def listing(suites: list[Suite], history: History, slots: int, seconds: float) -> None:
+    print(f"{'SUITE':<42}{'AREA':<15}{'TIME':>8}{'CPU':>7}{'FAILED':>8}  PREREQUISITES")
     for suite in suites:
-        name, time = _name(suite.selector), duration(suite.seconds)
-        print(f"{name:<42}{suite.area:<15}{time:>6} ", *suite.needs)
-    print(f"Suites: {len(suites)}. Estimated minutes, ignoring filters: {seconds / 60:.0f}")
+        time = ("" if history.is_timed(suite) else "~") + duration(history.seconds(suite))
+        cpu = duration(used) if (used := history.cpu_seconds(suite)) else ""
+        count = Counter(run.status for run in history.runs(suite))
+        ran = count["passed"] + count["failed"]
+        failed = f"{count['failed']}/{ran}" if ran else ""
+        row = f"{_name(suite.selector):<42}{suite.area:<15}{time:>8}{cpu:>7}{failed:>8} "
+        print(row, *suite.needs)
+    timed = sum(map(history.is_timed, suites))
+    print(f"Suites: {len(suites)}. Predicted minutes with {slots} slots: {seconds / 60:.0f}")
+    print(f"Durations recorded in {history.directory}: {timed}")
+    print(f"Only estimated (~), ignoring filters: {len(suites) - timed}, and the prerequisites")
+
+
+def routine(chosen: Routine, base: str) -> None:
+    print(f"Routine run: {len(chosen.fixed)} fixed suites, and these:")
+    for reason, suites in (
+        ("Waited longest", chosen.longest_waiting),
+        ("Did not pass last time", chosen.not_passed),
+        (f"Affected by the changes since {base}", chosen.affected),
+    ):
+        print(f"  {reason}:", " ".join(suite.name for suite in suites) or "none")
+    if count := len(chosen.affected_but_left_out):
+        print(f"Affected suites that wait for their turn: {count}. To add them: --changed={base}")
 
 
 def started(suite: Suite, log: Path) -> None:
@@ -34,8 +56,9 @@ def started(suite: Suite, log: Path) -> None:
         print(f"Started {suite.name}, which takes about {suite.seconds // 60} minutes: {log}")
 
 
-def finished(result: Result, progress: str) -> None:
-    print(f"[{progress}] {result.status} {_name(result.selector)} ({duration(result.seconds)})")
+def finished(result: Result, cpu_seconds: float | None, progress: str) -> None:
+    times = duration(result.seconds) + (f", CPU {duration(cpu_seconds)}" if cpu_seconds else "")
+    print(f"[{progress}] {result.status} {_name(result.selector)} ({times})")
     if result.status == "failed":
         end_of_log(Path(result.log))
 

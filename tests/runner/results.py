@@ -1,5 +1,4 @@
 """The latest result of each suite. It is stored beside the suite's log as soon as it is known."""
-import hashlib
 import json
 import shutil
 from dataclasses import asdict, dataclass, field
@@ -27,9 +26,7 @@ class Result:
 
 
 def directory(suite: Suite) -> Path:
-    """A filtered suite has its own directory, so that it never counts for the whole."""
-    digest = hashlib.sha256(suite.filter.encode()).hexdigest()[:6]
-    return RESULTS / (f"{suite.name}.{digest}" if suite.filter else suite.name)
+    return RESULTS / suite.file_name
 
 
 def save(suite: Suite, result: Result) -> None:

@@ -84,7 +84,10 @@ def shard(suites: list[Suite], number: int, count: int) -> list[Suite]:
 
 
 def estimate(catalog: Catalog, suites: list[Suite], slots: int) -> float:
-    """The seconds that the suites and their prerequisites should take."""
+    """The seconds of the suites and their prerequisites, by the catalog.
+
+    A time limit does not use the history, where a suite that ran alone has too short a duration.
+    """
     work = sum(suite.seconds * min(suite.slots, slots) for suite in suites) / slots
     longest = max((suite.seconds for suite in suites), default=0)
     return sum(each.seconds for each in catalog.needed_by(suites)) + max(work, longest)

@@ -1,11 +1,15 @@
 """The whole program, in a directory with a small catalog of scripts."""
+import json
 import os
+import shutil
 import signal
 import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+
+from .cpu import Account
 
 CATALOG = """
 [suites]
@@ -16,6 +20,9 @@ script/waits = 1 two : [ ! -e repaired ] || exit 0;
 script/unprepared = 1 two missing : echo unprepared >>trace
 script/long = 9000 two : echo long >>trace
 script/report = 1 two : echo "$FILTER" >"$REPORTS/TEST-a.xml"
+script/daemon = 1 two : mkfifo done;
+    (setsid python3 -c 'import time; [0 for _ in iter(lambda: time.process_time() < 1, False)]'
+    >done &); cat done
 [kinds]
 script = 1 build
 [prerequisites]
@@ -25,6 +32,7 @@ missing = 1 : false
 one = one/*
 two = two/* tests/*
 [sets]
+routine-fixed = passes
 [not suites]
 """
 
@@ -41,7 +49,11 @@ class RunTest(unittest.TestCase):
         return subprocess.Popen(
             [sys.executable, "-Bm", "runner", "--slots=1", *arguments],
             cwd=self.root,
-            env={**os.environ, "PYTHONPATH": str(Path(__file__).resolve().parents[1])},
+            env={
+                **os.environ,
+                "PYTHONPATH": str(Path(__file__).resolve().parents[1]),
+                "TEST_HISTORY": str(self.root / "history"),
+            },
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,
@@ -102,3 +114,39 @@ class RunTest(unittest.TestCase):
         subprocess.run(["sh", "-ec", f"{commit}; mkdir one; >'one/é a'"], cwd=self.root, check=True)
         self.ends(self.start("--changed"), 1, "build fails passes")
         self.ends(self.start("--changed=unknown"), 2)
+
+    def test_the_history_outlives_the_results_and_a_dry_run_shows_it(self) -> None:
+        self.ends(self.start("one"), 1, "build fails passes")
+        self.ends(self.start("one", "-Drounds=1"), 1, "build fails passes")
+        shutil.rmtree(self.root / "target")
+        output = self.ends(self.start("one", "long", "--dry-run"), 0)
+        self.assertRegex(output, r"script/fails +one +~0:03 +1/1 ")
+        self.assertRegex(output, r"script/passes +one +\d+:\d\d .* 0/1 ")
+        self.assertRegex(output, r"slots: 15\d\nDurations recorded .*: 1\nOnly estimated .*: 2,")
+        self.assertFalse((self.root / "trace").exists())
+
+    def test_a_history_that_cannot_be_written_fails_no_run(self) -> None:
+        (self.root / "history").touch()
+        self.assertIn("cannot record script/passes", self.ends(self.start("passes"), 0))
+
+    def test_the_cpu_time_includes_a_daemon_that_nobody_waits_for(self) -> None:
+        account = Account.open()
+        if not account:
+            self.skipTest("this account cannot create cgroups")
+        account.close()
+        self.ends(self.start("daemon"), 0)
+        (run,) = json.loads((self.root / "history/script/daemon.json").read_text())
+        self.assertGreater(run["cpu_seconds"], 0.9)
+
+    def test_a_resumed_routine_run_keeps_its_suites_and_the_next_takes_others(self) -> None:
+        suites = "".join(f"script/{name} = 1 one : echo {name} >>trace\n" for name in "bcd")
+        suites += "script/passes = 1 one : true\n"
+        first = "[suites]\nscript/a = 1 one : echo a >>trace; test -e repaired\n"
+        rest = CATALOG[CATALOG.index("[kinds]"):]
+        (self.root / "tests/suites.ini").write_text(first + suites + rest)
+        self.ends(self.start("routine"), 1, "build a")
+        (self.root / "repaired").touch()
+        self.ends(self.start("passes"), 0, "build")
+        self.ends(self.start("routine", "--resume"), 0, "build a")
+        self.ends(self.start("routine"), 0, "build b")
+        self.ends(self.start("routine", "--shard=1/2"), 2)
