@@ -17,11 +17,8 @@ NPM_RUN := packaging/npm-run
 # packaging/prepare puts Node.js there if the machine has no suitable version.
 export PATH := $(CURDIR)/target/nodejs/bin:$(PATH)
 BUILT := target/safekit/Application_Modules/demo/notes.safe
-ROUNDS := 100
 CORPUS := tests/architecture/src/test/corpus
 PARSERS := $(notdir $(wildcard $(CORPUS)/*))
-POWER_OFFS = -Dpostgres.rounds=$(ROUNDS) -Dsqlite.rounds=$(ROUNDS) -Dmariadb.rounds=$(ROUNDS) \
-    $(if $(SEED),-Dpower.seed=$(SEED))
 WITHOUT_REPOSITORY := b41a3a7c
 # Puts the sources of an earlier commit into target/before.
 checkout = rm -rf target/before && git clone -q . target/before && git -C target/before checkout -q $(1)
@@ -29,7 +26,7 @@ checkout = rm -rf target/before && git clone -q . target/before && git -C target
 LONG_LAB := mvn -B -pl tests/lab test -Pacceptance -Dlab.java.options= -Dtest.compiler.level=4
 
 .PHONY: help prepare-demo prepare-test prepare-packages part check formatted lint lint-workflows format dist tree \
-    test-classes packages old-packages release screenshot site demo bench charts soak fuzz endurance \
+    test-classes packages old-packages release screenshot site demo bench charts long-unit long-lab fuzz endurance \
     days classes sim clean
 
 help:
@@ -44,8 +41,8 @@ help:
 	@echo "make check     format check, lint and quick unit tests: before each commit"
 	@echo "make part      the unit tests of a part or package: PART=core PACKAGE=mirror"
 	@echo "make test      the quick tests"
+	@echo "make routine   unit, lab, console and some host suites; ARGS=--dry-run lists them"
 	@echo "make test-all  every suite, for hours; ARGS=--resume continues it"
-	@echo "make test-routine  the same with a quarter of the host suites; ARGS=--dry-run"
 	@echo "tests/run      any suite, area or single test: see tests/run --help"
 	@echo
 	@echo "make sim       simulates failures: SEEDS=100000, or SEED=7 to replay one"
@@ -168,40 +165,6 @@ charts:
 	$(if $(AREA),cp $(AREA:%=target/bench/%.csv) tests/bench/results)
 	tests/bench/charts
 
-soak: prepare-test $(BUILT)
-	tests/run SeedsTest ProtectionTest SchemaTest PosixTest -Dsim.seeds=4000 -Dfuzz.documents=10000 -Dfsx.operations=20000
-	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) COMMIT=write
-	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) COMMIT=sync
-	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) WITH=arbiter
-	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) WITH=bucket
-	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) WITH=fencing
-	mvn -B -pl tests/sim -am test -Dtest=FarmSeedsTest,ReplicaSimulationTest,MoveSimulationTest \
-	    -Dsim.move.seeds=400000 -Dsurefire.failIfNoSpecifiedTests=false \
-	    -Dsim.farm.seeds=10000 -Dsim.farm.nodes=64 -Dsim.replica.seeds=200000 -Dtest.timeout='3 h'
-	mvn -B -pl libraries/core test -Dtest='RuleFuzzTest,ModulePropertyTest,XmlReaderAgainstWoodstoxTest' \
-	    -Dfuzz.rules=1000000 -Dfuzz.documents=1000000 -Dtest.compiler.level=4 -Dtest.timeout='3 h'
-	$(MAKE) fuzz MINUTES=$(or $(FUZZ_MINUTES),10)
-	mvn -B -pl libraries/replication -am test -Dtest=DifferentialTest,FreezeTest -Dsurefire.failIfNoSpecifiedTests=false \
-	    -Dfsx.operations=$(or $(OPERATIONS),1000000) -Dtest.timeout='3 h'
-	$(LONG_LAB) -Dtest='FaultOn*Test,PostgresTest,SqliteTest,ApplicationsTest' \
-	    $(POWER_OFFS) -Dpower.commit=write -Duntar.files=20000
-	$(LONG_LAB) -Dtest='PostgresTest,SqliteTest,ApplicationsTest' $(POWER_OFFS) -Dpower.commit=sync
-	$(LONG_LAB) -Dtest='FaultOn*Test' -Dfaults.async=second
-	$(LONG_LAB) -Dtest=DiskFaultTest -Dfaults.cells='.*'
-	$(LONG_LAB) -Dtest=WitnessTest -Dwitness.rounds=50
-	$(LONG_LAB) -Dtest=ReplicaFaultsTest -Dreplica.rounds=50
-	packaging/prepare bucket
-	$(LONG_LAB) -Dtest='ArbiterPostgresTest,BucketPostgresTest,OffSiteBackupTest' -Darbiter.rounds=30 -Dbackup.rounds=20
-	$(MAKE) days KIND=directory
-	$(MAKE) days KIND=image
-	$(MAKE) days REPLICA=1 DAYS=50 PAIRS=2
-	$(LONG_LAB) -Dtest=ManyServersTest -Dfarm.servers=8
-	$(LONG_LAB) -Dtest=ManyModulesTest -Dmodules.count=32
-	$(LONG_LAB) -Dtest=SteadyTest -Dsteady.minutes=$(or $(MINUTES),45)
-	$(MAKE) endurance
-	tests/run compatibility lab/mixed-versions packages/reproducible packages/upgrade systemd/month \
-	    'applications/isolated-drill#large'
-
 # New inputs go to target/fuzz, where the next search continues. The corpus is only read.
 fuzz:
 	$(MVN) -Pfuzz -pl tests/architecture -am test-compile
@@ -213,6 +176,14 @@ fuzz:
 	    -artifact_prefix=target/fuzz/$$parser- -max_total_time=$$((60 * $(or $(MINUTES),10))) \
 	    -timeout=20 -max_len=4096 target/fuzz/$$parser $(CORPUS)/$$parser \
 	    $$(test $$parser != xml || echo libraries/core/src/test/resources/config) || exit; done
+
+# For the suites long/* in tests/suites.ini.
+long-unit:
+	mvn -B $(IN:%=-pl %) -am test -Dsurefire.failIfNoSpecifiedTests=false -Dtest.timeout='3 h' \
+	    $(REPORTS:%=-Dtest.reports=%) -Dtest='$(TEST)' $(OPTIONS)
+
+long-lab:
+	$(LONG_LAB) $(REPORTS:%=-Dtest.reports=%) -Dtest='$(TEST)' $(OPTIONS)
 
 endurance: prepare-test $(BUILT)
 	$(LONG_LAB) -Dtest=EnduranceTest -Dendurance.minutes=$(or $(MINUTES),60)

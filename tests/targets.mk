@@ -5,8 +5,9 @@ only = '$(1)\#$(2)'
 guests = $(foreach release,$(or $(RELEASES),12 13),$(call only,guests/$(1)-$(release),$(2)))
 
 suites.test = quick $(ARGS)
-suites.test-routine = routine $(ARGS)
+suites.routine = routine $(ARGS)
 suites.test-all = all $(ARGS)
+suites.soak = soak $(ARGS)
 suites.test-extended = 'unit/*-extended' safety $(ARGS)
 suites.unit = unit $(UNIT_OPTIONS)
 suites.lab = $(patsubst %,'lab/%',$(subst $(comma), ,$(or $(TEST),*Test))) $(LAB_OPTIONS) \

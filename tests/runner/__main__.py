@@ -112,7 +112,7 @@ def select(catalog: Catalog, history: History, arguments: argparse.Namespace) ->
             raise Refusal("Name what to run, as in: tests/run quick. See: tests/run --help")
     if routine.NAME in arguments.names:
         remembered += select_routine(catalog, history, arguments.resume)
-    existing = {suite.name for suite in catalog.suites}
+    existing = {suite.name for suite in catalog.suites + catalog.long_suites}
     remembered = [each for each in remembered if each.partition("#")[0] in existing]
     suites = selection.by_names(catalog, names + remembered)
     if arguments.changed is not None:

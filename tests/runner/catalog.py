@@ -10,6 +10,7 @@ CATALOG = Path("tests/suites.ini")
 LAB_TESTS = Path("tests/lab/src/test/java/safekit/lab/acceptance")
 STORIES = Path("programs/console/stories")
 SLOTS_PER_CPU = 2
+LONG = "long"
 
 
 class Refusal(Exception):
@@ -116,7 +117,10 @@ class Catalog:
         for name, line in ini["prerequisites"].items():
             seconds, _, command = _fields(name, line)
             self.prerequisites[name] = Prerequisite(name, seconds, command)
-        self.suites = [self._suite(name, line) for name, line in ini["suites"].items()]
+        listed = [self._suite(name, line) for name, line in ini["suites"].items()]
+        self.suites = [suite for suite in listed if suite.kind != LONG]
+        # No area, pattern or change selects these, because they take days.
+        self.long_suites = [suite for suite in listed if suite.kind == LONG]
 
     def _suite(self, name: str, line: str) -> Suite:
         seconds, words, command = _fields(name, line)

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from . import commands, report, results
-from .catalog import Catalog, Suite
+from .catalog import LONG, Catalog, Suite
 from .cpu import Account, IdleMeter
 from .history import History, Run
 from .results import RESULTS, Result
@@ -168,5 +168,5 @@ class Execution:
 
 
 def _hangs(suite: Suite, job: Job) -> bool:
-    """JUnit and Playwright have their own timeouts."""
-    return suite.is_script and job.seconds > 1800 + 4 * suite.seconds
+    """JUnit and Playwright have their own timeouts, and the size of a long suite is variable."""
+    return suite.is_script and suite.kind != LONG and job.seconds > 1800 + 4 * suite.seconds

@@ -6,7 +6,7 @@ from dataclasses import replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from .catalog import Catalog, Refusal, Suite
+from .catalog import LONG, Catalog, Refusal, Suite
 
 
 def by_names(catalog: Catalog, selectors: Iterable[str]) -> list[Suite]:
@@ -17,9 +17,10 @@ def _by_name(catalog: Catalog, selector: str) -> list[Suite]:
     if selector in catalog.sets:
         return by_names(catalog, catalog.sets[selector])
     name, _, only = selector.partition("#")
-    suites = [suite for suite in catalog.suites if name in (suite.kind, suite.area)] or [
+    listed = catalog.long_suites if name.partition("/")[0] == LONG else catalog.suites
+    suites = [suite for suite in listed if name in (suite.kind, suite.area)] or [
         suite
-        for suite in catalog.suites
+        for suite in listed
         if fnmatchcase(suite.name, name) or fnmatchcase(suite.short_name, name)
     ]
     for suite in suites:
@@ -34,7 +35,7 @@ def _by_name(catalog: Catalog, selector: str) -> list[Suite]:
             and any(fnmatchcase(file.stem, name) for file in suite.unit_classes())
         ]
     if not found:
-        known = [*catalog.sets, *catalog.kinds, *catalog.areas, *(s.name for s in catalog.suites)]
+        known = [*catalog.sets, *catalog.kinds, *catalog.areas, *(s.name for s in listed)]
         hint = "".join(f" Did you mean {n}?" for n in difflib.get_close_matches(name, known, 1))
         raise Refusal(
             f"No suite, area or test class is called '{name}'.{hint} See: tests/run --list"

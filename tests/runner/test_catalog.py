@@ -1,6 +1,7 @@
 """tests/suites.ini agrees with the repository and with docs/acceptance.md."""
 import os
 import re
+import shlex
 import unittest
 from fnmatch import fnmatchcase
 from pathlib import Path
@@ -86,8 +87,19 @@ class CatalogTest(unittest.TestCase):
         commands = " ".join(suite.command for suite in catalog.suites)
         self.assertTrue(selected_tests(re.findall(r"\w+Test#[\w*]+", commands)))
 
+    def test_the_classes_of_the_long_suites_exist_in_their_parts(self) -> None:
+        checked = 0
+        for suite in catalog.long_suites:
+            words = dict(w.split("=", 1) for w in shlex.split(suite.command) if "=" in w)
+            parts = words.get("IN", "tests/lab").split()
+            for name in filter(None, words.get("TEST", "").split(",")):
+                files = [file for part in parts for file in Path(part).rglob(f"{name}.java")]
+                self.assertTrue(files, f"{suite.name} names {name}")
+                checked += 1
+        self.assertGreater(checked, 20)
+
     def test_sets_kinds_and_areas_have_different_names(self) -> None:
-        names = [*catalog.sets, *catalog.kinds, *catalog.areas]
+        names = ["routine", *catalog.sets, *catalog.kinds, *catalog.areas]
         self.assertCountEqual(names, set(names))
 
     def test_ci_checks_every_guarantee_with_a_risk_and_the_page_says_so(self) -> None:

@@ -18,7 +18,7 @@ script/passes = 2 one : echo passes >>trace; $FILTER
 script/waits = 1 two : [ ! -e repaired ] || exit 0;
     trap 'echo cleaned >>trace' EXIT; tail -f /dev/null & echo >ready; wait
 script/unprepared = 1 two missing : echo unprepared >>trace
-script/long = 9000 two : echo long >>trace
+script/slow = 9000 two : echo slow >>trace
 script/report = 1 two : echo "$FILTER" >"$REPORTS/TEST-a.xml"
 script/daemon = 1 two : mkfifo done;
     (setsid python3 -c 'import time; [0 for _ in iter(lambda: time.process_time() < 1, False)]'
@@ -100,8 +100,8 @@ class RunTest(unittest.TestCase):
         self.assertRegex(output, "skipped +script/unprepared .*missing.log")
 
     def test_what_exceeds_the_time_is_reported(self) -> None:
-        output = self.ends(self.start("long", "passes", "--minutes=60"), 0, "build passes")
-        self.assertRegex(output, "skipped +script/long +no time left")
+        output = self.ends(self.start("slow", "passes", "--minutes=60"), 0, "build passes")
+        self.assertRegex(output, "skipped +script/slow +no time left")
 
     def test_a_suite_passes_only_if_its_report_has_a_test_and_no_failure(self) -> None:
         skip = "<testcase name='a'><skipped message='no KVM'/></testcase>"
@@ -119,7 +119,7 @@ class RunTest(unittest.TestCase):
         self.ends(self.start("one"), 1, "build fails passes")
         self.ends(self.start("one", "-Drounds=1"), 1, "build fails passes")
         shutil.rmtree(self.root / "target")
-        output = self.ends(self.start("one", "long", "--dry-run"), 0)
+        output = self.ends(self.start("one", "slow", "--dry-run"), 0)
         self.assertRegex(output, r"script/fails +one +~0:03 +1/1 ")
         self.assertRegex(output, r"script/passes +one +\d+:\d\d .* 0/1 ")
         self.assertRegex(output, r"slots: 15\d\nDurations recorded .*: 1\nOnly estimated .*: 2,")

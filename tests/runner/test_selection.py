@@ -39,6 +39,13 @@ class SelectionTest(unittest.TestCase):
         self.assertCountEqual(suites, named("all"))
         self.assertIn("lab/SnmpTest", suites[:3])
 
+    def test_only_the_soak_and_their_names_select_the_long_suites(self) -> None:
+        long = {suite.name for suite in catalog.long_suites}
+        self.assertLess(long, {*named("soak")})
+        self.assertEqual(named("long/sim-b*"), ["long/sim-bucket"])
+        others = named("all", *catalog.areas) + affected("tests/suites.ini", "tests/harness/a")
+        self.assertEqual(long & {*others}, set())
+
     def test_shards_are_disjoint_complete_and_of_similar_cost(self) -> None:
         shards = [shard(catalog.suites, number, 8) for number in range(1, 9)]
         self.assertCountEqual(sum(shards, []), catalog.suites)
