@@ -1,4 +1,4 @@
-"""tests/suites.ini agrees with the repository and with docs/acceptance.md."""
+"""tests/suites.ini agrees with the repository and with the pages that name tests."""
 import os
 import re
 import shlex
@@ -14,21 +14,27 @@ suites = {suite.name: suite for suite in catalog.suites}
 RISKS = ["", "lost data", "two primaries", "access control"]
 
 
-def methods(lab_class: str) -> set[str]:
+def methods(file: Path) -> set[str]:
     """The test methods, including inherited ones."""
-    source = (LAB_TESTS / f"{lab_class}.java").read_text()
+    source = file.read_text()
     own = re.findall(r"@\w*Test\w*\b.*?\n    (?:void|Stream<\w+>) (\w+)\(", source, re.DOTALL)
-    parent = re.search(rf"class {lab_class} extends (\w+)", source)
-    return {*own, *(methods(parent[1]) if parent else ())}
+    parent = re.search(rf"class {file.stem} extends (\w+)", source)
+    return {*own, *(methods(file.with_stem(parent[1])) if parent else ())}
 
 
 def lab_tests(suite: Suite) -> set[str]:
     found = set()
     for pattern in (suite.filter or "*").split("+"):
-        matching = [each for each in methods(suite.short_name) if fnmatchcase(each, pattern)]
+        matching = [each for each in methods(suite.sources[0]) if fnmatchcase(each, pattern)]
         assert matching, f"{suite.short_name} has no test {pattern}"
         found |= {f"{suite.short_name}#{each}" for each in matching}
     return found
+
+
+def unit_tests(suite: Suite) -> set[str]:
+    name, _, pattern = suite.filter.partition("#")
+    files = [suite.sources[0] / "java" / file for file in suite.unit_classes() if file.stem == name]
+    return {each for file in files for each in methods(file) if fnmatchcase(each, pattern or "*")}
 
 
 def selected_tests(selectors: list[str]) -> set[str]:
@@ -115,3 +121,19 @@ class CatalogTest(unittest.TestCase):
                 self.assertIn(risk.strip(), RISKS)
                 self.assertTrue(coverage or not risk.strip(), "Add a test to the set 'safety'.")
                 self.assertEqual(mark.strip(), coverage, "Correct the column 'in CI'.")
+
+    def test_the_command_of_each_past_fault_runs_a_test(self) -> None:
+        page = Path("docs/design/past-faults.md").read_text()
+        rows = re.findall(r"(?m)^\| (?!fault \|).* \| (.*) \| (.*) \|$", page)
+        self.assertGreater(len(rows), 20)
+        for commit, command in rows:
+            with self.subTest(command):
+                self.assertRegex(commit, "^[0-9a-f]{8}$")
+                program, name, *options = shlex.split(command.strip("`"))
+                self.assertEqual(program, "tests/run")
+                for suite in by_names(catalog, [name]):
+                    tests = lab_tests(suite) if suite.kind == "lab" else unit_tests(suite)
+                    self.assertTrue(tests, f"{suite.name} has no such test.")
+                    for key in re.findall(r"-D([\w.]+)=", " ".join(options)):
+                        files = Path(f"{suite.part}/src").rglob("*.java")
+                        self.assertTrue(any(f'"{key}"' in file.read_text() for file in files), key)
