@@ -36,7 +36,7 @@ class TidyTest {
         ban("Thread\\.sleep\\(", "an event, or a condition with a deadline");
         ban("printStackTrace\\(\\)", "the log with the exception");
         ban("catch \\((final )?(Exception|Throwable) ", "the exceptions that can really come");
-        ban("\\b(FIXME|TODO)\\b", "do it, or say in the closing note why not");
+        ban("\\b(FIXME|TODO)\\b", "do it, or state the limit in the documentation");
         ban("@Disabled", "a test that runs, or none");
         ban(
                 "\\b(ofVirtual|newVirtualThreadPerTaskExecutor|startVirtualThread)\\(",
