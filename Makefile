@@ -2,9 +2,10 @@
 # .mvn/maven.config turns off resumed downloads, which are not safe while several Mavens run.
 MVN := mvn -B -q
 # Expanded at each use, because packaging/prepare may install the JDK during this run.
-JDK25 = $(shell ls -d /usr/lib/jvm/*25* 2>/dev/null | head -n 1)
+JDK25 = $(shell packaging/jdk)
+export JAVA_HOME = $(shell packaging/jdk 2>/dev/null)
 # Two parts at once, and three test classes of each: most of them wait for something.
-SIDE_BY_SIDE = JAVA_HOME=$(JDK25) mvn -B -T2 -Dtest.processes=3
+SIDE_BY_SIDE = mvn -B -T2 -Dtest.processes=3
 PARTS = $(patsubst %/pom.xml,%,$(wildcard libraries/*/pom.xml programs/*/pom.xml tests/*/pom.xml))
 PART_DIRECTORY = $(filter %/$(PART),$(PARTS))
 PART_TESTS = $(if $(PART_DIRECTORY),$(shell find $(PART_DIRECTORY)/src/test/java -name '*Test.java' \
@@ -65,9 +66,8 @@ part:
 	    -Dsurefire.failIfNoSpecifiedTests=false -Dtest=$(PART_TESTS)
 	@echo "The tests have passed."
 
-# Formatting is checked by a formatter that runs inside Maven, so Maven itself runs on JDK 25 here.
 formatted:
-	JAVA_HOME=$(JDK25) $(MVN) spotless:check
+	$(MVN) spotless:check
 	$(NPM_RUN) formatted
 
 .PHONY: lint-java lint-scripts
@@ -91,7 +91,7 @@ check: formatted lint
 	tests/run quick-unit
 
 format:
-	JAVA_HOME=$(JDK25) $(MVN) spotless:apply
+	$(MVN) spotless:apply
 	$(NPM_RUN) format
 
 dist:

@@ -32,9 +32,8 @@ def command(suite: Suite, directory: Path, properties: list[str]) -> list[str]:
             "--reporter=list,junit", f"--output={directory}/screenshots",
             *([f"--grep={suite.filter}"] if suite.filter else []),
         ]
-    jdks = sorted(Path("/usr/lib/jvm").glob("*25*"))
     return [
-        "env", *(f"JAVA_HOME={jdk}" for jdk in jdks[:1]), "mvn", "-B", "-pl", str(suite.part),
+        *shell('JAVA_HOME=$(packaging/jdk) exec "$0" "$@"'), "mvn", "-B", "-pl", str(suite.part),
         f"-Dtest.reports={directory}", f"-DtempDir=surefire-{suite.kind}-{suite.short_name}",
         *(_lab_options(suite) if suite.kind == "lab" else _unit_options(suite)),
         *(f"-D{each}" for each in properties), "surefire:test",

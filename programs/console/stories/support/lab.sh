@@ -13,8 +13,7 @@ fail() {
 }
 
 run() {
-    for java in /usr/lib/jvm/*25*/bin/java; do break; done
-    [ -x "$java" ] || java=java
+    java=$($root/packaging/jdk)/bin/java
     [ -f $root/tests/lab/target/classes/safekit/lab/console/Main.class ] ||
         fail "The lab is not compiled. Run: mvn compile -pl tests/lab"
     if [ -n "${CONSOLE_DIST:-}" ]; then
