@@ -27,6 +27,8 @@ class BypassesTest {
         volume = Files.createDirectory(temporary.toRealPath().resolve("volume"));
         elsewhere = Files.createDirectory(temporary.toRealPath().resolve("elsewhere"));
         directory = volume.resolve("data");
+        // Under systemd, mounts are shared: an unmount in another namespace would propagate here.
+        start("cd \"$V/..\" && mount --bind --make-private \"$PWD\" \"$PWD\" && cd /", "");
         start("mount -t tmpfs --make-private tmpfs \"$V\" && mkdir -p \"$D/sub\" \"$V/other\"", "");
     }
 
@@ -35,7 +37,7 @@ class BypassesTest {
         for (Process process : processes) {
             process.destroyForcibly().waitFor();
         }
-        for (Path point : List.of(elsewhere, volume)) {
+        for (Path point : List.of(elsewhere, volume, volume.getParent())) {
             while (MountTable.read().top(point) != null) {
                 MountCalls.detach(point);
             }

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.core.replication.Entry;
 import safekit.core.replication.FileId;
@@ -25,7 +28,17 @@ import safekit.linux.sys.OpenFlags;
 
 /** What the kernel says of a file that is known by its handle, and how often names are searched. */
 class FilePathsTest {
-    @TempDir Path base;
+    /** /tmp may be a tmpfs, which finds a remaining name for a handle and so needs no search. */
+    static final class OnDisk implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context)
+                throws IOException {
+            return Files.createTempDirectory(Path.of("/var/tmp"), "safekit-paths");
+        }
+    }
+
+    @TempDir(factory = OnDisk.class)
+    Path base;
 
     private final FilePaths paths = new FilePaths();
     private LowerTree lower;
