@@ -69,7 +69,7 @@ final class ActivityWatch implements AutoCloseable {
     }
 
     /** The application has a reason to be idle. */
-    void excuse() {
+    void resetIdleTimer() {
         idle = Duration.ZERO;
     }
 
@@ -160,7 +160,7 @@ final class ActivityWatch implements AutoCloseable {
                 }
                 deliver(() -> sampled(found));
                 if (scriptWorks()) {
-                    deliver(ActivityWatch.this::excuse);
+                    deliver(ActivityWatch.this::resetIdleTimer);
                 }
             } catch (IOException e) {
                 deliver(

@@ -88,7 +88,7 @@ final class ApplicationFailures {
         missingProcess = command.isBy(CalledBy.ERRD) ? parts.processes().lastMissing() : null;
     }
 
-    void turned(DisplayState shown) {
+    void onTick(DisplayState shown) {
         noteCheckers();
         if (shown.state() != ModuleState.STOP && shown.substate() != Substate.Transient) {
             failing.retainAll(parts.checkers().activeResources());

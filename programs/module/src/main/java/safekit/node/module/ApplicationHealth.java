@@ -63,12 +63,12 @@ final class ApplicationHealth implements AutoCloseable {
      * @param recovering whether a process or a start script has failed
      * @param writesWait whether replication may be holding up the application
      */
-    void turned(boolean recovering, boolean writesWait, boolean trial, long now) {
+    void onTick(boolean recovering, boolean writesWait, boolean trial, long now) {
         onTrial = trial;
         boolean wasStopping = stopping;
         stopping = parts.windows().running().equals("stop_" + parts.application());
         if (writesWait || stopping != wasStopping) {
-            activity.excuse();
+            activity.resetIdleTimer();
         }
         diagnoses.clear();
         parts.config().checkers().stream()

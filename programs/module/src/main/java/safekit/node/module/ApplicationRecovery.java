@@ -143,7 +143,7 @@ final class ApplicationRecovery {
         recentRestarts.clear();
     }
 
-    void turned(EffectExecutor module) {
+    void onTick(EffectExecutor module) {
         if (!isOn()) {
             reset();
             requests.clear();
@@ -155,7 +155,7 @@ final class ApplicationRecovery {
         long now = now();
         observe(module.shown(), now);
         parts.health()
-                .turned(
+                .onTick(
                         !failedScript.isEmpty()
                                 || recovery.incidents().values().stream()
                                         .anyMatch(Incident::isDown),

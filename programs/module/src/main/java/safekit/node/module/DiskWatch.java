@@ -33,7 +33,7 @@ final class DiskWatch {
     }
 
     /** Called in each turn. */
-    void turned(MirrorState state) {
+    void onTick(MirrorState state) {
         DiskProbe.Write write = probe.flatMap(DiskProbe::pending).orElse(null);
         var found = new ArrayList<Problem>();
         if (write == null && pending != null) {

@@ -143,7 +143,7 @@ abstract class EffectExecutor implements RuleEvaluator.Wanted {
      * are dropped while the module is not Ready; monitoring will request them again.
      */
     void submitPending() {
-        parts.recovery().turned(this);
+        parts.recovery().onTick(this);
         if (parts.maintenance().acts() && parts.checkers().takeRestart(ready())) {
             parts.journal().begins();
             submitAutomatic(Command.stopstart, "called by modulecheck");

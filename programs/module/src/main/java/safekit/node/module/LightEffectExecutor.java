@@ -167,14 +167,14 @@ final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Mac
     }
 
     @Override
-    public void turned() {
+    public void onTick() {
         if (traffic != null) {
             parts.board().set("farm.refused", Long.toString(traffic.refused()), "vipd");
         }
         evaluate();
         submitPending();
         withdrawIfFailed();
-        parts.turned(state.shown(), ScriptTable.Options.FARM);
+        parts.onTick(state.shown(), ScriptTable.Options.FARM);
     }
 
     private void withdrawIfFailed() {

@@ -353,10 +353,10 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
     }
 
     @Override
-    public void turned() {
+    public void onTick() {
         figures.showRefused(Objects.requireNonNull(heartbeats)::refused, replication::refused);
         figures.showStream(state.phase(), replication::figures);
-        sync.turned(state, System.currentTimeMillis());
+        sync.onTick(state, System.currentTimeMillis());
         if (sync.due(LocalDateTime.now(ZoneId.systemDefault()))) {
             loop.raise(time -> new Event.SyncDue(time, true));
         }
@@ -364,7 +364,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         addresses.report((name, value) -> parts.board().set(name, value, "vipplug"));
         peer.publish(parts.board().snapshot(), System.nanoTime());
         hardware.publish();
-        disk.turned(state);
+        disk.onTick(state);
         String module = parts.home().name();
         ProblemBoard problems = parts.problems();
         problems.replace("heartbeats", StaleState.ofPeer(module, state));
@@ -373,7 +373,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         evaluate();
         submitPending();
         applyRoleHold();
-        parts.turned(state.shown(), ScriptTable.Options.MIRROR);
+        parts.onTick(state.shown(), ScriptTable.Options.MIRROR);
     }
 
     private void evaluate() {

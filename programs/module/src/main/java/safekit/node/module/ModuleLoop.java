@@ -47,7 +47,7 @@ final class ModuleLoop<E> {
         default void timePassed(long nowNanos) {}
 
         /** Called in each turn: evaluates failover rules and updates resources. */
-        void turned();
+        void onTick();
 
         /** A time of {@link BootClock} at which the machine needs a turn, regular or not. */
         default long nextDeadline() {
@@ -158,7 +158,7 @@ final class ModuleLoop<E> {
         mailbox.drainTo(early);
         early.stream().filter(each -> !(each instanceof Raised)).forEach(this::begin);
         own.remove().run();
-        machine().turned();
+        machine().onTick();
         early.stream().filter(each -> each instanceof Raised).forEach(this::begin);
     }
 
@@ -171,7 +171,7 @@ final class ModuleLoop<E> {
             turnAt = BootClock.nanos() + halfPulseNanos;
             journal.begins();
             machine().timePassed(BootClock.nanos());
-            machine().turned();
+            machine().onTick();
             turnAt = Math.min(turnAt, machine().nextDeadline());
         }
         long wait = Math.max(0, turnAt - BootClock.nanos());

@@ -324,8 +324,8 @@ final class ModuleParts {
      * Reports failed checkers, and runs the script {@code update} when it is due. It waits while
      * the module changes its state or another script runs.
      */
-    void turned(DisplayState shown, ScriptTable.Options options) {
-        failures.turned(shown);
+    void onTick(DisplayState shown, ScriptTable.Options options) {
+        failures.onTick(shown);
         boolean stable =
                 shown.state() != ModuleState.STOP && shown.substate() != Substate.Transient;
         if (updateDue && stable && tasks.isFree()) {

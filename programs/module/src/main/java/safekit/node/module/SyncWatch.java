@@ -68,7 +68,7 @@ final class SyncWatch {
      *
      * @param nowMillis milliseconds since 1970
      */
-    void turned(MirrorState state, long nowMillis) {
+    void onTick(MirrorState state, long nowMillis) {
         if (!hasDelta()) {
             return;
         }

@@ -37,7 +37,7 @@ class ModuleLoopTest {
                         }
 
                         @Override
-                        public void turned() {}
+                        public void onTick() {}
                     },
                     _ -> "the generation record cannot be written");
             assertThat(told.get(120, TimeUnit.SECONDS)).isEqualTo(-1);
