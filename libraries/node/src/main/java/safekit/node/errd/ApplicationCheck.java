@@ -10,9 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
-import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
-import safekit.core.config.module.service.Mode;
 import safekit.core.config.xml.Source;
 import safekit.core.diagnostics.problem.Impact;
 import safekit.core.diagnostics.problem.Problem;
@@ -69,7 +67,7 @@ public final class ApplicationCheck {
         this.config = config;
         this.board = board;
         this.systemctl = systemctl;
-        application = config.mode() == Mode.MIRROR ? "prim" : "both";
+        application = config.application().name();
         configured = configured(config, application);
     }
 
@@ -129,8 +127,7 @@ public final class ApplicationCheck {
     private static List<Expected> configured(ModuleConfig config, String application) {
         var all = new ArrayList<Expected>();
         var unmonitored = new ArrayList<>(ModuleServices.managed(config.user()));
-        Errd errd = config.errd();
-        for (MonitoredProcess each : (errd == null ? Errd.NOTHING : errd).processes()) {
+        for (MonitoredProcess each : config.processes()) {
             if (each.required() > 0) {
                 all.add(new Expected(each, Monitoring.ON));
                 unmonitored.removeIf(each::isService);

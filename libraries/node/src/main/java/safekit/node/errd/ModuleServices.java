@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
-import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.config.module.application.User;
 
@@ -35,8 +34,7 @@ public final class ModuleServices {
      */
     public static List<String> names(ModuleConfig config) {
         var names = new LinkedHashSet<>(managed(config.user()));
-        Errd errd = config.errd();
-        for (MonitoredProcess each : (errd == null ? Errd.NOTHING : errd).processes()) {
+        for (MonitoredProcess each : config.processes()) {
             if (each.service() && each.atMost() != 0) {
                 names.add(each.name());
             }
@@ -51,11 +49,6 @@ public final class ModuleServices {
             services.add(ResolvedService.of(Systemctl.SYSTEM, name));
         }
         return services;
-    }
-
-    /** Whether this monitored element is one of the {@link #managed} services. */
-    public static boolean manages(ModuleConfig config, MonitoredProcess process) {
-        return managed(config.user()).stream().anyMatch(process::isService);
     }
 
     /** Queues a restart, which systemd extends to the units that require this service. */

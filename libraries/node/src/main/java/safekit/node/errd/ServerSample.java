@@ -4,33 +4,21 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import safekit.core.config.module.application.MonitoredProcess;
+import safekit.core.ha.recovery.Observation.Sample;
 import safekit.linux.process.ControlGroup;
 import safekit.linux.process.ProcessActivity;
 import safekit.linux.process.ProcessEntry;
 import safekit.linux.process.ProcessTable;
 import safekit.linux.process.Signals;
 
-/**
- * The processes of a monitored element at one moment, with all their children.
- *
- * @param startedAt when its newest main process started, in milliseconds since boot; {@link
- *     Long#MAX_VALUE} if it has none
- * @param suspended whether a signal has stopped a main process
- * @param stopping false for a service that systemd is not stopping
- */
-public record ServerSample(
-        MonitoredProcess monitored,
-        Map<ProcessEntry, ProcessActivity> processes,
-        long startedAt,
-        boolean suspended,
-        boolean stopping) {
+/** What a monitored element is doing at one moment, and the processes to kill if it hangs. */
+public record ServerSample(Sample.Server server, List<ProcessEntry> processes) {
     public static ServerSample of(
             MonitoredProcess monitored, ProcessTable table, Predicate<ProcessEntry> isOwn)
             throws IOException {
@@ -47,20 +35,30 @@ public record ServerSample(
                         ? ResolvedService.of(Systemctl.SYSTEM, monitored.name()).requiredUnits()
                         : List.of();
 
-        var processes = new HashMap<ProcessEntry, ProcessActivity>();
-        for (ProcessEntry each :
-                monitored.service() ? inUnits(units, table) : withChildren(main, table)) {
-            processes.put(each, ProcessActivity.of(each.id()));
-        }
-        return new ServerSample(
-                monitored,
-                processes,
-                main.stream()
-                        .mapToLong(each -> each.startTicks() * ProcessActivity.MILLIS_PER_TICK)
-                        .max()
-                        .orElse(Long.MAX_VALUE),
-                main.stream().anyMatch(each -> ProcessActivity.of(each.id()).suspended()),
-                !monitored.service() || units.stream().anyMatch(SystemdUnit::isStopping));
+        List<ProcessEntry> all =
+                monitored.service() ? inUnits(units, table) : withChildren(main, table);
+        var server =
+                new Sample.Server(
+                        monitored,
+                        usage(all.stream().map(each -> (long) each.id()).toList()),
+                        main.stream()
+                                .mapToLong(
+                                        each -> each.startTicks() * ProcessActivity.MILLIS_PER_TICK)
+                                .max()
+                                .orElse(Long.MAX_VALUE),
+                        main.stream().anyMatch(each -> ProcessActivity.of(each.id()).suspended()),
+                        !monitored.service() || units.stream().anyMatch(SystemdUnit::isStopping));
+        return new ServerSample(server, all);
+    }
+
+    public static Sample.Usage usage(List<Long> processIds) {
+        return processIds.stream()
+                .map(ProcessActivity::of)
+                .map(
+                        it ->
+                                new Sample.Usage(
+                                        1, it.cpuMillis(), it.ioBytes(), it.busy(), it.sockets()))
+                .reduce(Sample.Usage.NONE, Sample.Usage::plus);
     }
 
     private static List<ProcessEntry> inUnits(List<SystemdUnit> units, ProcessTable table) {
@@ -83,16 +81,16 @@ public record ServerSample(
         for (int at = 0; at < all.size(); at++) {
             all.addAll(Objects.requireNonNullElse(children.remove(all.get(at).id()), List.of()));
         }
-        return all;
+        return all.stream().distinct().toList();
     }
 
     /** A name that matches unrelated processes, such as java, could hit another application. */
     public boolean isKillable() {
-        return ApplicationProcesses.isUnambiguous(monitored, List.copyOf(processes.keySet()));
+        return ApplicationProcesses.isUnambiguous(server.monitored(), processes);
     }
 
     public void kill() throws IOException {
-        for (ProcessEntry process : processes.keySet()) {
+        for (ProcessEntry process : processes) {
             boolean _ = Signals.send(process, Signals.KILL);
         }
     }

@@ -178,8 +178,7 @@ public final class Scripts {
                         GRACE);
         Path userlog = output instanceof ScriptOutput.ToFile toFile ? toFile.file() : null;
         long before = userlog == null ? 0 : userlog.toFile().length();
-        boolean starts =
-                Family.START_ORDER.stream().anyMatch(each -> each.start().equals(call.name()));
+        boolean starts = Family.startedBy(call.name()).isPresent();
         boolean startsApplication =
                 List.of(Family.prim.start(), Family.both.start()).contains(call.name());
         if (startsApplication) {

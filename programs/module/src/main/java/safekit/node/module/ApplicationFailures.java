@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
+import safekit.core.config.module.checker.Checker.Kind;
+import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.message.CalledBy;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.Text;
@@ -39,7 +41,7 @@ final class ApplicationFailures {
 
     private @Nullable Problem missingProcess;
     private @Nullable ModuleCommand lastCommand;
-    private List<String> lastRuleResources = List.of();
+    private List<String> blamed = List.of();
 
     ApplicationFailures(ModuleParts parts) {
         this.parts = parts;
@@ -57,7 +59,7 @@ final class ApplicationFailures {
     }
 
     private boolean saysBroken(String resource) {
-        return resource.startsWith("custom.")
+        return Kind.CUSTOM.isClassOf(resource)
                 && Symptom.parse(parts.board().value(resource.replaceFirst("custom", "symptom")))
                         == Symptom.BROKEN;
     }
@@ -73,18 +75,11 @@ final class ApplicationFailures {
         return broken;
     }
 
-    List<String> lastRuleResources() {
-        return lastRuleResources;
-    }
-
-    void ruleActs(List<String> resources) {
-        lastRuleResources = resources;
-    }
-
     /** Call this before a command is executed, which resets the checkers. */
-    void commandReceived(ModuleCommand command) {
+    void commandReceived(ModuleCommand command, List<String> ruleResources) {
         noteCheckers();
         lastCommand = command;
+        blamed = command.author().startsWith(ModuleCommand.FROM_RULE) ? ruleResources : List.of();
         missingProcess = command.isBy(CalledBy.ERRD) ? parts.processes().lastMissing() : null;
     }
 
@@ -94,23 +89,15 @@ final class ApplicationFailures {
             failing.retainAll(parts.checkers().activeResources());
             missingProcess = null;
         }
+        String module = parts.home().name();
+        Map<String, Text> defects = brokenCheckers();
+        failing.removeAll(defects.keySet());
         var broken = new ArrayList<Problem>();
-        brokenCheckers()
-                .forEach(
-                        (resource, error) -> {
-                            failing.remove(resource);
-                            broken.add(
-                                    ApplicationProblems.checkerBroken(
-                                            parts.home().name(), resource, error));
-                        });
+        defects.forEach(
+                (name, why) -> broken.add(ApplicationProblems.checkerBroken(module, name, why)));
         parts.problems().replace("application", open());
         parts.problems().replace("checkers", broken);
-        parts.problems()
-                .replace(
-                        "recovery",
-                        parts.recovery().isOn()
-                                ? parts.recovery().problems()
-                                : parts.maxLoop().problems(parts.home().name()));
+        parts.problems().replace("recovery", parts.recovery().problems());
     }
 
     /** Leaves the causes of an automatic stop for safeadmin, which reports them from now on. */
@@ -123,10 +110,7 @@ final class ApplicationFailures {
                     .filter(each -> command.isBy(each.subject().item()))
                     .ifPresent(causes::add);
             // A checker that merely happened to be down is not to blame.
-            failing.retainAll(
-                    command.author().startsWith(ModuleCommand.FROM_RULE)
-                            ? lastRuleResources
-                            : List.of());
+            failing.retainAll(blamed);
             // An application can also exit just after its start script has succeeded.
             for (Problem each : open()) {
                 String errors =
@@ -139,9 +123,7 @@ final class ApplicationFailures {
         store(causes.stream().map(ApplicationProblems::afterStop).toList());
     }
 
-    /**
-     * Forgets the causes of the last stop, which must not be blamed for a crash of this process.
-     */
+    /** The causes of the last stop must not be blamed for a crash of this process. */
     void started() {
         store(List.of());
     }
@@ -158,7 +140,7 @@ final class ApplicationFailures {
         for (String resource : parts.checkers().activeResources()) {
             String value = parts.board().value(resource);
             // A witness is a part of the protection, which has its own problems.
-            if (value.equals(Resources.DOWN) && !resource.startsWith("splitbrain.")) {
+            if (value.equals(Resources.DOWN) && !Kind.SPLITBRAIN.isClassOf(resource)) {
                 failing.add(resource);
             } else if (value.equals(Resources.UP)) {
                 failing.remove(resource);
@@ -168,30 +150,34 @@ final class ApplicationFailures {
 
     /** A custom checker gives its reason in the resource reason.IDENT. */
     private Text error(String resource) {
-        return resource.startsWith("custom.")
+        return Kind.CUSTOM.isClassOf(resource)
                 ? Text.of(parts.board().value(resource.replaceFirst("custom", "reason")))
                 : errors.getOrDefault(resource, Text.empty());
     }
 
     private List<Problem> open() {
         Stream<Problem> checkers =
-                failing.stream()
-                        .filter(each -> !parts.recovery().explains(each))
-                        .map(this::checkerProblem);
+                failing.stream().filter(each -> !isExplained(each)).map(this::checkerProblem);
         return Stream.concat(Stream.ofNullable(missingProcess), checkers)
                 .map(each -> each.with("restarts", parts.maxLoop().restarts()))
                 .toList();
     }
 
+    /** A checker that fails only because a server does not start is not reported again. */
+    private boolean isExplained(String checker) {
+        return Stream.of(Kind.TCP, Kind.HTTP, Kind.CUSTOM).anyMatch(each -> each.isClassOf(checker))
+                && parts.recovery().serverKeepsFailing();
+    }
+
     private Problem checkerProblem(String resource) {
         Problem down =
                 ApplicationProblems.checkerDown(parts.home().name(), resource, error(resource));
-        Diagnosis diagnosis = parts.health().diagnosis(resource);
-        return diagnosis == null
-                ? down
-                : ApplicationProblems.withErrors(
-                        RecoveryProblems.diagnosed(
-                                down, error(resource), diagnosis, parts.config().mode()),
-                        parts.health().errors());
+        Diagnosis diagnosis = parts.recovery().diagnosis(resource);
+        if (diagnosis == null) {
+            return down;
+        }
+        Mode mode = parts.config().mode();
+        Problem refined = RecoveryProblems.diagnosed(down, error(resource), diagnosis, mode);
+        return parts.recovery().withErrors(refined);
     }
 }

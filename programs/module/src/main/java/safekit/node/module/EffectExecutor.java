@@ -15,7 +15,7 @@ import safekit.core.ha.failover.Verdict;
 import safekit.core.ha.maxloop.LoopGate;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
-import safekit.core.ha.recovery.Standby;
+import safekit.core.ha.recovery.Observation;
 
 /**
  * What the executors of all state machines share: passes commands to the state machine and its
@@ -25,6 +25,7 @@ abstract class EffectExecutor implements RuleEvaluator.Wanted {
     final ModuleParts parts;
     private final Runnable reboot;
     private final Map<Long, Consumer<String>> replies = new TreeMap<>();
+    private List<String> ruleResources = List.of();
     private long lastToken;
 
     /**
@@ -47,19 +48,9 @@ abstract class EffectExecutor implements RuleEvaluator.Wanted {
     /** Executes or refuses a command. {@link #reply} receives the answer with this token. */
     abstract void commandReceived(ModuleCommand command, long token);
 
-    /** What a failover would gain. Only a mirror has one. */
-    Standby standby() {
-        return Standby.UNABLE;
-    }
-
-    /** What the peer says of itself, even while it is still waiting for its resync. */
-    Standby announcedStandby() {
-        return Standby.UNABLE;
-    }
-
-    /** Whether the application's writes may be waiting for the peer or the disk. */
-    boolean delaysWrites() {
-        return false;
+    /** Only a mirror has one. */
+    Observation.Peer peer() {
+        return Observation.Peer.NONE;
     }
 
     boolean ready() {
@@ -73,7 +64,8 @@ abstract class EffectExecutor implements RuleEvaluator.Wanted {
 
     /** Only an accepted command is counted, because one fault may cause several. */
     void decide(ModuleCommand command, Consumer<String> answer) {
-        if (parts.recovery().takeFromScript(command)) {
+        if (command.reportsFailedStart()
+                && parts.recovery().observe(new Observation.StartFailed(command))) {
             answer.accept("");
             return;
         }
@@ -83,7 +75,7 @@ abstract class EffectExecutor implements RuleEvaluator.Wanted {
 
     /** Counts the command. Returns it, or its replacement if {@code maxloop} is exceeded. */
     private ModuleCommand applyLoopLimit(ModuleCommand command) {
-        parts.failures().commandReceived(command);
+        parts.failures().commandReceived(command, ruleResources);
         if (!command.counted()) {
             parts.recovery().reset();
         } else if (parts.recovery().isOn()) {
@@ -114,28 +106,23 @@ abstract class EffectExecutor implements RuleEvaluator.Wanted {
     /** A rule's action is caused by the last change of one of its resources. */
     @Override
     public void because(Verdict.Act rule, List<String> resources) {
-        parts.failures().ruleActs(resources);
+        ruleResources = resources;
         parts.journal().follows(parts.board().causeOf(resources));
         parts.journal().ruleHolds(rule.label(), rule.action().name(), rule.reason());
     }
 
     @Override
     public void act(RuleAction action, String label) {
-        var command =
-                new ModuleCommand(
-                        Command.valueOf(action.name()),
-                        false,
-                        ModuleCommand.FROM_RULE + label,
-                        true,
-                        "");
-        if (!parts.recovery().takeFromRule(command, label, parts.failures().lastRuleResources())) {
+        String author = ModuleCommand.FROM_RULE + label;
+        var command = new ModuleCommand(Command.valueOf(action.name()), false, author, true, "");
+        if (!parts.recovery().observe(new Observation.RuleFired(label, ruleResources, command))) {
             submit(command, _ -> {});
         }
     }
 
     /** Submits a command that counts for {@code maxloop}, and whose answer nobody awaits. */
     void submitAutomatic(Command command, String author) {
-        submit(new ModuleCommand(command, false, author, true, ""), _ -> {});
+        submit(ModuleCommand.automatic(author, command), _ -> {});
     }
 
     /**
@@ -146,19 +133,14 @@ abstract class EffectExecutor implements RuleEvaluator.Wanted {
         parts.recovery().onTick(this);
         if (parts.maintenance().acts() && parts.checkers().takeRestart(ready())) {
             parts.journal().begins();
-            submitAutomatic(Command.stopstart, "called by modulecheck");
+            submitAutomatic(Command.stopstart, "modulecheck");
         }
-        MonitoredProcesses processes = parts.processes();
-        for (ModuleCommand command = processes.next();
-                command != null;
-                command = processes.next()) {
-            ModuleCommand wanted = command;
-            parts.post(
-                    () -> {
-                        if (ready()) {
-                            decide(wanted, _ -> {});
-                        }
-                    });
+        parts.processes().takeDue(command -> parts.post(() -> decideIfReady(command)));
+    }
+
+    private void decideIfReady(ModuleCommand command) {
+        if (ready()) {
+            decide(command, _ -> {});
         }
     }
 

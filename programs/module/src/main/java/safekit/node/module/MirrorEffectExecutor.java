@@ -35,6 +35,7 @@ import safekit.core.ha.mirror.ModuleCommand;
 import safekit.core.ha.mirror.Phase;
 import safekit.core.ha.mirror.TakeoverForecast;
 import safekit.core.ha.mirror.Task;
+import safekit.core.ha.recovery.Observation;
 import safekit.core.ha.recovery.Standby;
 import safekit.core.ha.script.Family;
 import safekit.core.ha.script.ScriptTable;
@@ -408,22 +409,17 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
     }
 
     @Override
-    Standby standby() {
-        return state.phase() == Phase.PRIMARY && state.standbyIsReady() && !state.missesHeartbeats()
-                ? peer.standby()
-                : Standby.UNABLE;
-    }
-
-    @Override
-    Standby announcedStandby() {
-        return peer.standby();
-    }
-
-    @Override
-    boolean delaysWrites() {
-        return state.doubtsSecondary()
-                || state.diskHangs()
-                || (state.session() != 0 && state.missesHeartbeats());
+    Observation.Peer peer() {
+        boolean ready =
+                state.phase() == Phase.PRIMARY
+                        && state.standbyIsReady()
+                        && !state.missesHeartbeats();
+        boolean delaysWrites =
+                state.doubtsSecondary()
+                        || state.diskHangs()
+                        || (state.session() != 0 && state.missesHeartbeats());
+        return new Observation.Peer(
+                ready ? peer.standby() : Standby.UNABLE, peer.standby(), delaysWrites);
     }
 
     // ---- commands

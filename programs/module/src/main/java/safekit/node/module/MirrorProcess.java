@@ -234,7 +234,7 @@ final class MirrorProcess implements ModuleProcess {
             loop.post(
                     () -> {
                         parts.journal().write(Message.PRINT_EVENT.line(why).from("heart"));
-                        executor.submitAutomatic(Command.stopstart, "called by nfsadmin");
+                        executor.submitAutomatic(Command.stopstart, "nfsadmin");
                     });
         }
     }

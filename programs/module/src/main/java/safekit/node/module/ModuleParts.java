@@ -13,7 +13,6 @@ import safekit.core.config.module.GeneratedCheckers;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.service.BootSetting;
-import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.checker.Windows;
@@ -21,6 +20,8 @@ import safekit.core.ha.failover.Resources;
 import safekit.core.ha.maintenance.Directive;
 import safekit.core.ha.maintenance.Observation;
 import safekit.core.ha.maxloop.LoopGate;
+import safekit.core.ha.recovery.Observation.CheckFailed;
+import safekit.core.ha.recovery.Observation.StepBegins;
 import safekit.core.ha.script.Action;
 import safekit.core.ha.script.ScriptTable;
 import safekit.linux.process.ProcessEntry;
@@ -58,7 +59,6 @@ final class ModuleParts {
     private final ResourceBoard board;
     private final ProblemBoard problems = new ProblemBoard();
     private final ApplicationFailures failures = new ApplicationFailures(this);
-    private final ApplicationHealth health = new ApplicationHealth(this);
     private final ApplicationRecovery recovery = new ApplicationRecovery(this);
     private final MaxLoop maxLoop;
     private final Checkers checkers;
@@ -101,16 +101,15 @@ final class ModuleParts {
             board.set(each.resource(), Resources.INIT, each.tag() + "check");
         }
         maxLoop = new MaxLoop(LoopCounterFile.open(home), config.service(), board);
-        String application = application();
         checkers =
                 new Checkers(
                         config.checkers(),
-                        application,
+                        config.application().name(),
                         new CheckerPrograms(home, scripts, journal),
                         new FromCheckers(),
                         loop::post);
         processes = new MonitoredProcesses(this, config);
-        windows = new ScriptWindows(this::show, home, config, application);
+        windows = new ScriptWindows(this::show, home, config);
         tasks = new TaskRunner(scripts, journal, done);
     }
 
@@ -147,7 +146,7 @@ final class ModuleParts {
     /** Ends checkers, monitored processes and scripts. */
     void stop() {
         problems.close();
-        health.close();
+        recovery.close();
         checkers.close();
         processes.close();
         tasks.close();
@@ -182,10 +181,6 @@ final class ModuleParts {
         return failures;
     }
 
-    ApplicationHealth health() {
-        return health;
-    }
-
     ApplicationRecovery recovery() {
         return recovery;
     }
@@ -199,16 +194,11 @@ final class ModuleParts {
         return LookAlikes.startedBy(home.name(), ModuleGroup.of(home.name()), this::config);
     }
 
-    /** The class of scripts, checkers and processes that is active while the application runs. */
-    String application() {
-        return config.mode() == Mode.MIRROR ? "prim" : "both";
-    }
-
     /** Call this before each step of a transition. {@code script} is empty if it runs none. */
     void stepBegins(String script) {
         journal.taskFollows();
         windows.begins(script);
-        recovery.scriptBegins(script);
+        recovery.observe(new StepBegins());
     }
 
     Journal journal() {
@@ -348,12 +338,12 @@ final class ModuleParts {
         public void downBecause(String resource, Probe.Answer answer) {
             why = answer.why();
             failures.checkerError(resource, answer.reason());
-            health.checkFailed(resource, answer.symptom());
+            recovery.observe(new CheckFailed(resource, answer.symptom()));
         }
 
         @Override
         public void set(String resource, String value, String checker) {
-            boolean gone = resource.startsWith("ip.") && value.equals(Resources.DOWN);
+            boolean gone = Checker.Kind.IP.isClassOf(resource) && value.equals(Resources.DOWN);
             if (gone && !missed.getAsBoolean()) {
                 return;
             }

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.Errd;
@@ -18,10 +19,12 @@ import safekit.core.ha.checker.ActiveClasses;
 import safekit.core.ha.checker.Windows;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
+import safekit.core.ha.recovery.Observation;
 import safekit.linux.process.RunningScript;
 import safekit.linux.process.ScriptEnd;
 import safekit.linux.process.ScriptRunner;
 import safekit.node.errd.ApplicationCheck;
+import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ProcessMonitor;
 import safekit.node.errd.Systemctl;
 import safekit.node.script.OrphanedScript;
@@ -109,8 +112,26 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         }
     }
 
-    void restarted(MonitoredProcess process) {
-        monitor.restarted(process);
+    /** The thread of the scripts does the work, so that a later stop script cannot overtake it. */
+    void restartServices(List<MonitoredProcess> services) {
+        for (MonitoredProcess each : services) {
+            String text = "Restarting the service " + each.name();
+            parts.journal().write(Message.PRINT_EVENT.line(text).from(CalledBy.ERRD));
+            monitor.restarted(each);
+            if (!parts.config().isHelper(each)) {
+                parts.windows().applicationStarts();
+            }
+        }
+        parts.tasks().runBetween(() -> services.forEach(this::restartService));
+    }
+
+    private void restartService(MonitoredProcess service) {
+        try {
+            ModuleServices.restart(service.name());
+        } catch (IOException e) {
+            String text = service.name() + " cannot be restarted: " + e.getMessage();
+            parts.journal().write(Message.PRINT_EVENT.line(text).from(CalledBy.ERRD), 0);
+        }
     }
 
     /** Whether an element that clients depend on is not known to be running. */
@@ -148,14 +169,12 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         return monitor.describe();
     }
 
-    /** Removes the next command that a failure requests, and sets its cause in the journal. */
-    @Nullable ModuleCommand next() {
-        Due next = due.poll();
-        if (next == null) {
-            return null;
+    /** Passes on the commands that failures request, each with its cause set in the journal. */
+    void takeDue(Consumer<ModuleCommand> receiver) {
+        for (Due next = due.poll(); next != null; next = due.poll()) {
+            parts.journal().follows(next.cause());
+            receiver.accept(next.order());
         }
-        parts.journal().follows(next.cause());
-        return next.order();
     }
 
     @Override
@@ -196,7 +215,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     private void order(MonitoredProcess process, Command command, List<String> services) {
         String author = "called by " + CalledBy.ERRD;
         var order = new ModuleCommand(command, false, author, true, String.join(", ", services));
-        if (parts.recovery().takeFromProcess(order, process)) {
+        if (parts.recovery().observe(new Observation.ProcessFailed(process, order))) {
             return;
         }
         due.add(new Due(order, parts.journal().cause()));

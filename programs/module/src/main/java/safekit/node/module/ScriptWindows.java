@@ -30,13 +30,12 @@ final class ScriptWindows {
 
     /**
      * @param shown receives the windows at each change, and more often
-     * @param application the class that is active while the application runs
      */
-    ScriptWindows(Consumer<Windows> shown, ModuleHome home, ModuleConfig config, String application)
+    ScriptWindows(Consumer<Windows> shown, ModuleHome home, ModuleConfig config)
             throws IOException {
         this.home = home;
         this.shown = shown;
-        startScript = "start_" + application;
+        startScript = config.application().start();
         VirtualHost virtual = config.vhost();
         virtualHostClasses =
                 virtual == null

@@ -2,220 +2,318 @@ package safekit.sim.recovery;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import safekit.core.base.Check;
 import safekit.core.config.module.service.Mode;
-import safekit.core.ha.recovery.Failure;
-import safekit.core.ha.recovery.Recovery;
+import safekit.core.ha.recovery.Effect;
+import safekit.core.ha.recovery.Observation.Peer;
 import safekit.core.ha.recovery.Standby;
-import safekit.core.ha.recovery.Withdrawal;
 import safekit.sim.chance.Draw;
+import safekit.sim.recovery.Node.Phase;
+import safekit.sim.recovery.Service.Fault;
+import safekit.sim.recovery.Service.State;
 
 /**
- * Runs the product's {@link Recovery} and {@link Withdrawal} on nodes whose server and helper crash
- * or cannot start. A failover is one step here; the simulation of the mirror covers its protocol.
+ * Runs the product's recovery on a cluster, beside a plain server whose administrator restarts at
+ * once whatever has crashed or hangs. A change of roles is one step here; the simulation of the
+ * mirror covers its protocol.
  */
 public final class RecoverySimulation {
-    private static final long STEP_MILLIS = 5_000;
+    private static final long SECOND = 1_000;
     private static final long MINUTE = 60_000;
-    private static final int MAX_RESTARTS = 3;
+    private static final long MAX_LAG = 2 * MINUTE;
+
+    /** The longest start timeout, which has doubled five times, and a margin. */
+    private static final long MAX_START_TIMEOUT = 32 * 5 * MINUTE + MAX_LAG;
 
     private final Draw draw;
+    private final Setup setup;
     private final Mode mode;
     private final List<Node> nodes = new ArrayList<>();
+    private final List<Service> plain;
     private final List<Long> failovers = new ArrayList<>();
+    private final List<String> trace = new ArrayList<>();
+
+    /** For each service, since when only the plain server has been answering. */
+    private final long[] laggingSince;
+
+    private boolean compared = true;
+    private long resyncMillis;
     private int primary;
-    private long now;
-    private long trafficAt;
-    private long upSince = Long.MAX_VALUE;
-
-    private enum Fault {
-        NONE,
-        CRASH_LOOP,
-        NO_START
-    }
-
-    private static final class Service {
-        final Failure failure;
-        Fault fault = Fault.NONE;
-        boolean running = true;
-
-        /** When it last ran, or had a reason not to. */
-        long excusedAt;
-
-        Service(Failure failure) {
-            this.failure = failure;
-        }
-
-        void start() {
-            running = fault != Fault.NO_START;
-        }
-    }
-
-    private static final class Node {
-        final List<Service> services;
-        Recovery recovery = Recovery.NONE;
-        Withdrawal withdrawal = Withdrawal.NONE;
-        boolean online = true;
-
-        Node(Failure.Remedy remedy) {
-            services =
-                    List.of(
-                            new Service(new Failure("server", remedy)),
-                            new Service(new Failure("helper", Failure.Remedy.RESTART_ONLY)));
-        }
-
-        boolean hasTraffic() {
-            return online && !withdrawal.active();
-        }
-
-        void start() {
-            recovery = recovery.withoutIncidents();
-            services.forEach(Service::start);
-        }
-    }
+    private long now = 10 * MINUTE;
+    private long trafficAt = now;
+    private long outageAt = now;
+    private long readySince = now;
 
     private RecoverySimulation(long seed) {
         draw = new Draw(seed);
-        mode = List.of(Mode.values()).get(draw.below(Mode.values().length));
+        setup = Setup.draw(draw);
+        mode = setup.config().mode();
         int count =
                 switch (mode) {
                     case LIGHT -> 1;
                     case MIRROR -> 2;
-                    case FARM -> 2 + draw.below(3);
+                    case FARM -> 2 + draw.below(2);
                 };
-        Failure.Remedy remedy =
-                draw.oneIn(4) ? Failure.Remedy.FAILOVER_FIRST : Failure.Remedy.RESTART_FIRST;
+        var shared = new Service.Repair();
         while (nodes.size() < count) {
-            nodes.add(new Node(remedy));
+            var data = mode == Mode.MIRROR ? shared : new Service.Repair();
+            nodes.add(new Node(setup, data, this::acted));
         }
+        plain = setup.install(new Service.Repair());
+        laggingSince = IntStream.range(0, plain.size()).mapToLong(_ -> now).toArray();
+        resyncMillis = draw.between(2, 20) * SECOND;
     }
 
-    /** Returns the first broken invariant, or an empty text. */
-    public static String run(long seed) {
+    /** One incident in a new cluster. Returns a broken invariant with its trace, or nothing. */
+    public static String compare(long seed) {
+        return run(seed, RecoverySimulation::playIncident);
+    }
+
+    /** Like {@link #compare}, for up to 20 faults that overlap. */
+    public static String disturb(long seed) {
+        return run(seed, RecoverySimulation::playSchedule);
+    }
+
+    private static String run(long seed, Consumer<RecoverySimulation> play) {
+        var simulation = new RecoverySimulation(seed);
         try {
-            new RecoverySimulation(seed).play();
+            play.accept(simulation);
             return "";
         } catch (Check.BrokenInvariant broken) {
-            return broken.getMessage() + " (seed " + seed + ")";
+            simulation.note("failed");
+            return "%s (seed %d: %s)\n%s"
+                    .formatted(
+                            broken.getMessage(),
+                            seed,
+                            simulation.setup,
+                            String.join("\n", simulation.trace));
         }
     }
 
-    private void play() {
+    // ---- single incidents
+
+    private void playIncident() {
+        boolean isNewPair = draw.flip();
+        pass(isNewPair ? 30 * SECOND : 90 * SECOND);
+        int server = draw.below(setup.servers());
+        switch (draw.below(9)) {
+            case 0 ->
+                    lasts(
+                            server,
+                            pick(Fault.OVERLOAD, Fault.NO_WORKERS, Fault.ERROR_PAGE),
+                            8 * MINUTE);
+            case 1 -> {
+                onBoth(setup.servers(), "exits", Service::kill);
+                lasts(setup.servers(), pick(Fault.NO_START, Fault.CRASH_LOOP), 5 * MINUTE);
+            }
+            case 2 -> hang(server);
+            case 3 -> {
+                damageData(draw.flip(), draw.flip());
+                onBoth(0, "crashes", Service::kill);
+            }
+            case 4, 5 -> {
+                damageData(draw.flip(), draw.flip());
+                failsToStart(0, MINUTE);
+            }
+            case 6 -> {
+                note("the first node's resync will take ten minutes");
+                resyncMillis = 10 * MINUTE;
+                damageData(draw.oneIn(4), !draw.oneIn(4));
+                failsToStart(0, MINUTE);
+            }
+            default -> {
+                // See "Known gaps" in docs/design/recovery.md.
+                boolean mayHang = isNewPair || !setup.scriptWaits();
+                breakOthers(server, mayHang && draw.flip() ? Fault.START_HANGS : Fault.NO_START);
+                failsToStart(server, 5 * MINUTE);
+            }
+        }
+        settle();
+    }
+
+    /** The error page of another server, which is tolerated, must not hide the hang. */
+    private void hang(int server) {
+        boolean bySignal = draw.flip();
+        int other = setup.servers() - 1 - server;
+        if (other != server) {
+            onBoth(other, "shows errors", each -> each.fault = Fault.ERROR_PAGE);
+        }
+        onBoth(server, bySignal ? "is suspended" : "hangs", each -> each.hang(bySignal));
+        pass(MAX_LAG + 5 * SECOND);
+        onBoth(other, "is repaired", each -> each.fault = Fault.NONE);
+    }
+
+    private void damageData(boolean usesCpu, boolean byScript) {
+        // Progress that nobody can see is only awaited for one doubling of the trial's timeout.
+        int seconds = (int) draw.between(45, usesCpu ? 600 : 110);
+        onBoth(
+                0,
+                "needs %d s of repair, with CPU %b, by script %b"
+                        .formatted(seconds, usesCpu, byScript),
+                each -> {
+                    each.repair.seconds = seconds;
+                    each.repair.usesCpu = usesCpu;
+                    each.repair.byScript = byScript;
+                });
+    }
+
+    private void breakOthers(int service, Fault fault) {
+        note("the other nodes get " + fault);
+        for (Node node : nodes) {
+            node.services.get(service).fault = node.equals(nodes.get(primary)) ? Fault.NONE : fault;
+        }
+    }
+
+    private void failsToStart(int service, long longest) {
+        onBoth(service, "crashes", Service::kill);
+        lasts(service, Fault.NO_START, longest);
+    }
+
+    private void lasts(int service, Fault fault, long longest) {
+        Service first = nodes.get(primary).services.get(service);
+        onBoth(service, "gets " + fault, each -> each.fault = fault);
+        pass(draw.between(10 * SECOND, longest));
+        note("the fault ends");
+        first.fault = Fault.NONE;
+        plain.get(service).fault = Fault.NONE;
+    }
+
+    /** Changes a service of the primary, and its twin on the plain server. */
+    private void onBoth(int service, String what, Consumer<Service> change) {
+        note(plain.get(service).process.name() + " " + what);
+        change.accept(nodes.get(primary).services.get(service));
+        change.accept(plain.get(service));
+    }
+
+    /** Waits until everything has worked for a while, or the comparison fails. */
+    private void settle() {
+        await(() -> now - outageAt > 70 * SECOND, 30 * MINUTE, "R1 the application becomes stable");
+    }
+
+    // ---- overlapping faults
+
+    private void playSchedule() {
+        pass(90 * SECOND);
+        compared = false;
         for (int events = 1 + draw.below(20); events > 0; events--) {
-            disturb();
+            disturbAnyNode();
             pass(draw.between(0, 2 * MINUTE));
         }
-        // A fault may stay on one of several nodes. The others must then run the application.
-        int stillBroken = nodes.size() > 1 && draw.oneIn(4) ? draw.below(nodes.size()) : -1;
-        for (int at = 0; at < nodes.size(); at++) {
-            Node node = nodes.get(at);
-            node.online = true;
-            for (Service each : node.services) {
-                each.fault = at == stillBroken ? Fault.NO_START : Fault.NONE;
-            }
-        }
-        if (stillBroken >= 0) {
-            // That node may still get the role, and then keeps it for the hold time.
-            pass(2 * MINUTE);
-        }
-        while (stillBroken == primary && mode == Mode.MIRROR && peer() != Standby.READY) {
-            pass(STEP_MILLIS);
-        }
-        pass(2 * MINUTE);
+        note("the faults end");
         for (Node node : nodes) {
-            Check.that(
-                    !isActive(node) || node.hasTraffic() == node.services.getFirst().running,
-                    "R1 once the faults end, clients reach exactly the running servers");
+            node.online = true;
+            node.services.forEach(each -> each.fault = Fault.NONE);
         }
-        if (mode == Mode.MIRROR) {
-            failBesideBrokenSecondary();
-        }
+        // A server that hangs right after its start is taken for a slow starter.
+        await(() -> !anyServerHangs(), MAX_START_TIMEOUT, "R2 a server that hangs is replaced");
+        await(this::allIsWell, MAX_LAG, "R1 once the faults end, all servers get their clients");
+        outageAt = now;
+        settle();
+        compared = true;
+        breakOthers(0, Fault.NO_START);
+        failsToStart(0, 5 * MINUTE);
+        settle();
     }
 
-    /** A single server would be back as soon as its fault has passed. */
-    private void failBesideBrokenSecondary() {
-        pass(2 * MINUTE);
-        Service server = nodes.get(primary).services.getFirst();
-        nodes.get(1 - primary).services.getFirst().fault = Fault.NO_START;
-        server.fault = Fault.NO_START;
-        server.running = false;
-        pass(draw.between(0, 20 * MINUTE));
-        server.fault = Fault.NONE;
-        pass(2 * MINUTE);
-        Check.that(
-                nodes.get(primary).services.getFirst().running,
-                "R6 a broken secondary does not prolong an outage");
+    private boolean anyServerHangs() {
+        return nodes.stream().flatMap(node -> node.services.stream()).anyMatch(Service::hangs);
     }
 
-    private void disturb() {
+    private boolean allIsWell() {
+        return (mode == Mode.MIRROR ? List.of(nodes.get(primary)) : nodes)
+                .stream()
+                        .allMatch(
+                                node ->
+                                        node.hasTraffic()
+                                                && node.services.stream()
+                                                        .allMatch(each -> each.probe().isEmpty()));
+    }
+
+    private void disturbAnyNode() {
         Node node = nodes.get(draw.below(nodes.size()));
-        int service = draw.below(2);
-        Fault fault = Fault.values()[draw.below(Fault.values().length)];
-        switch (draw.below(8)) {
+        int service = draw.below(plain.size());
+        Fault fault = pick(Fault.values());
+        int kind = draw.below(9);
+        note(
+                "event %d, %s for service %d of node %d"
+                        .formatted(kind, fault, service, nodes.indexOf(node)));
+        switch (kind) {
             case 0, 1 -> node.services.get(service).fault = fault;
             case 2 -> nodes.forEach(each -> each.services.get(service).fault = fault);
-            case 3 -> nodes.forEach(each -> each.services.get(service).running = false);
-            case 4 -> node.online = !node.online;
-            case 5 -> {
-                // A reboot forgets the hold time.
-                node.recovery = Recovery.NONE;
-                node.start();
+            case 3 -> nodes.forEach(each -> each.services.get(service).kill());
+            case 4, 5 -> {
+                node.reboot();
+                node.online = kind == 5 || !node.online;
                 failovers.clear();
             }
-            default -> node.services.get(service).running = false;
+            case 6 -> node.services.get(service % setup.servers()).hang(draw.flip());
+            default -> node.services.get(service).kill();
+        }
+    }
+
+    private Fault pick(Fault... faults) {
+        return faults[draw.below(faults.length)];
+    }
+
+    // ---- time
+
+    private void await(BooleanSupplier condition, long longest, String invariant) {
+        for (long end = now + longest; !condition.getAsBoolean(); pass(SECOND)) {
+            Check.that(now < end, invariant);
         }
     }
 
     private void pass(long millis) {
-        for (long end = now + millis; now < end; now += STEP_MILLIS) {
-            if (mode == Mode.MIRROR
-                    && !nodes.get(primary).online
-                    && nodes.get(1 - primary).online) {
-                failovers.clear();
-                changeRoles();
+        for (long end = now + millis; now < end; ) {
+            now += SECOND;
+            for (Node node : nodes) {
+                if (node.online) {
+                    node.passSecond(now, peerOf(node));
+                }
             }
-            nodes.forEach(node -> node.services.forEach(service -> supervise(node, service)));
+            assignRoles();
             if (mode == Mode.FARM) {
                 shareTraffic();
             }
+            compareWithPlainServer();
+            forgetFailoversThatHelped();
         }
     }
 
-    private void supervise(Node node, Service service) {
-        if (service.running || service.fault != Fault.NONE || !isActive(node)) {
-            service.excusedAt = now;
+    /** This goes by the health probe, to which a hang looks like overload at first. */
+    private void forgetFailoversThatHelped() {
+        Node node = nodes.get(primary);
+        if (failovers.isEmpty() || !node.is(Phase.READY) || !node.servesClients()) {
+            readySince = now;
+        } else if (now - readySince >= MINUTE) {
+            failovers.clear();
         }
-        Check.that(
-                now - service.excusedAt <= 2 * MINUTE,
-                "R2 a service that could run does so within two minutes");
-        if (!isActive(node)) {
-            return;
+    }
+
+    private Peer peerOf(Node node) {
+        if (mode != Mode.MIRROR) {
+            return Peer.NONE;
         }
-        if (service.failure.affectsClients()) {
-            node.recovery = node.recovery.serving(service.running, now);
-            upSince = service.running ? Math.min(upSince, now) : Long.MAX_VALUE;
-            if (now - upSince >= MINUTE) {
-                failovers.clear();
+        Node other = nodes.get(1 - nodes.indexOf(node));
+        Standby announced = other.online ? other.standby() : Standby.READY;
+        boolean able = other.online && other.is(Phase.STANDBY) && now >= other.resyncEnd;
+        return new Peer(able ? announced : Standby.UNABLE, announced, false);
+    }
+
+    private void assignRoles() {
+        Node first = nodes.get(primary);
+        if (mode == Mode.MIRROR && (first.is(Phase.HANDED_OVER) || !first.online)) {
+            first.enter(Phase.STANDBY);
+            first.resyncEnd = now + resyncMillis;
+            primary = nodes.get(1 - primary).online ? 1 - primary : primary;
+        }
+        for (Node node : mode == Mode.MIRROR ? List.of(nodes.get(primary)) : nodes) {
+            if (node.online && node.is(Phase.STANDBY)) {
+                node.enter(Phase.STARTING);
             }
-        }
-        if (service.running) {
-            node.recovery = node.recovery.observed(service.failure.subject()::equals, now);
-            service.running = service.fault != Fault.CRASH_LOOP || !draw.oneIn(3);
-            return;
-        }
-        Recovery.Decision decision =
-                node.recovery.failed(service.failure, peer(), MAX_RESTARTS, now);
-        node.recovery = decision.next();
-        if (decision.action() == Recovery.Action.RESTART) {
-            service.start();
-            service.excusedAt = service.running ? now : service.excusedAt;
-        } else if (decision.action() == Recovery.Action.FAIL_OVER) {
-            failovers.removeIf(time -> now - time >= 15 * MINUTE);
-            failovers.add(now);
-            Check.that(service.failure.affectsClients(), "R3 a helper causes no failover");
-            Check.that(
-                    failovers.size() <= 2, "R4 at most one round trip in 15 minutes of failures");
-            changeRoles();
         }
     }
 
@@ -223,32 +321,65 @@ public final class RecoverySimulation {
     private void shareTraffic() {
         List<Node> members = nodes.stream().filter(Node::hasTraffic).toList();
         for (Node node : nodes) {
+            boolean othersHaveTraffic = members.size() > (members.contains(node) ? 1 : 0);
             node.withdrawal =
                     node.withdrawal.next(
-                            !node.recovery.affectsClients(),
-                            members.size() > (members.contains(node) ? 1 : 0),
-                            nodes.indexOf(node),
-                            now);
+                            node.servesClients(), othersHaveTraffic, nodes.indexOf(node), now);
         }
         if (nodes.stream().anyMatch(Node::hasTraffic)
                 || nodes.stream().noneMatch(each -> each.online)) {
             trafficAt = now;
         }
-        Check.that(now - trafficAt <= 2 * STEP_MILLIS, "R5 some node of a farm keeps the clients");
+        Check.that(now - trafficAt <= 2 * SECOND, "R5 some node of a farm keeps the clients");
     }
 
-    private boolean isActive(Node node) {
-        return node.online && (mode != Mode.MIRROR || nodes.indexOf(node) == primary);
+    private void compareWithPlainServer() {
+        for (Service twin : plain) {
+            if (twin.is(State.STOPPED) || twin.hangs()) {
+                twin.start(now);
+            }
+            twin.passSecond();
+        }
+        // While one of its servers is down, the plain server's application is down too.
+        boolean runs =
+                plain.stream().limit(setup.servers()).allMatch(each -> each.is(State.RUNNING));
+        for (int at = 0; at < plain.size(); at++) {
+            boolean answers = answers(at);
+            if (answers || !compared || !runs || plain.get(at).probe().isPresent()) {
+                laggingSince[at] = now;
+            }
+            outageAt = answers ? outageAt : now;
+            Check.that(
+                    now - laggingSince[at] <= MAX_LAG,
+                    "R6 the cluster answers within two minutes of a plain server");
+        }
     }
 
-    private Standby peer() {
-        return mode == Mode.MIRROR && nodes.get(1 - primary).online
-                ? nodes.get(1 - primary).recovery.standby(now)
-                : Standby.UNABLE;
+    private boolean answers(int service) {
+        return nodes.stream()
+                .anyMatch(
+                        node -> node.hasTraffic() && node.services.get(service).probe().isEmpty());
     }
 
-    private void changeRoles() {
-        primary = 1 - primary;
-        nodes.get(primary).start();
+    private void acted(Node node, Effect effect) {
+        String what =
+                switch (effect) {
+                    case Effect.KillServer(var server) -> "kills " + server.name();
+                    case Effect.RestartServices(var all) -> "restarts " + all.getFirst().name();
+                    case Effect.FailOver(String subject, var _) -> "fails over for " + subject;
+                    case Effect.KillScript(String script) -> "kills " + script;
+                    default -> "restarts the module";
+                };
+        note("node " + nodes.indexOf(node) + " " + what);
+        if (effect instanceof Effect.FailOver) {
+            failovers.removeIf(time -> now - time >= 15 * MINUTE);
+            failovers.add(now);
+            Check.that(
+                    failovers.size() <= 2, "R4 at most one round trip in 15 minutes of failures");
+        }
+    }
+
+    private void note(String text) {
+        trace.add("%6d s  %s".formatted(now / SECOND, text));
     }
 }

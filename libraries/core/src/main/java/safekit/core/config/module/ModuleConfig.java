@@ -23,6 +23,7 @@ import safekit.core.config.module.service.Service;
 import safekit.core.config.xml.Child;
 import safekit.core.config.xml.ElementReader;
 import safekit.core.config.xml.Source;
+import safekit.core.ha.script.Family;
 
 /**
  * The content of userconfig.xml after the macros were replaced (docs/manual/userconfig.md). Parts
@@ -130,6 +131,21 @@ public record ModuleConfig(
         return new ModuleConfig(
                 macros, service, heart, farm, vip, rfs, user, vhost, errd, others, failover, drill,
                 source);
+    }
+
+    /** The scripts, checkers and processes that are active while the application runs. */
+    public Family application() {
+        return mode() == Mode.MIRROR ? Family.prim : Family.both;
+    }
+
+    /** The monitored processes and services; empty without {@code <errd>}. */
+    public List<MonitoredProcess> processes() {
+        return errd == null ? List.of() : errd.processes();
+    }
+
+    /** Whether this is one of the services that the module's scripts start. */
+    public boolean manages(MonitoredProcess process) {
+        return user != null && user.services().stream().anyMatch(process::isService);
     }
 
     /** Whether this service is only ever restarted alone, because clients do not depend on it. */

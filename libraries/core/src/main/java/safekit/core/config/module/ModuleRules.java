@@ -8,7 +8,6 @@ import java.util.Set;
 import safekit.core.config.Findings;
 import safekit.core.config.Position;
 import safekit.core.config.Spelling;
-import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.checker.Checker.Action;
@@ -226,12 +225,9 @@ public final class ModuleRules {
                 late.add(checker.resource());
             }
         }
-        Errd errd = config.errd();
-        if (errd != null) {
-            for (MonitoredProcess process : errd.processes()) {
-                if (!process.activationClass().equals(When.PRE.word())) {
-                    late.add("proc." + process.name());
-                }
+        for (MonitoredProcess process : config.processes()) {
+            if (!process.activationClass().equals(When.PRE.word())) {
+                late.add(process.resource());
             }
         }
         return late;

@@ -2,7 +2,6 @@ package safekit.core.config.risk;
 
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.ModuleState;
 import safekit.core.config.Position;
@@ -10,7 +9,6 @@ import safekit.core.config.module.Failover;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.StaticChanges;
 import safekit.core.config.module.address.AddressConfig;
-import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
@@ -48,8 +46,7 @@ public record ConfigChange(
 
     private static List<Service> services(ModuleConfig config) {
         var services = new LinkedHashMap<String, Service>();
-        for (MonitoredProcess each :
-                Objects.requireNonNullElse(config.errd(), Errd.NOTHING).processes()) {
+        for (MonitoredProcess each : config.processes()) {
             if (each.service() && each.atMost() != 0) {
                 Position at = each.source().of(each.source().has("names") ? "names" : "name");
                 services.put(each.name(), new Service(each.name(), false, at));

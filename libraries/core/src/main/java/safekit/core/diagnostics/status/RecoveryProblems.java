@@ -47,11 +47,11 @@ public final class RecoveryProblems {
                 ProblemCode.APPLICATION_FAILING
                         .here()
                         .in(module)
-                        .about(incident.failure().subject().replaceFirst("^proc\\.", ""))
+                        .about(incident.subject().replaceFirst("^proc\\.", ""))
                         .with("count", incident.restarts())
                         .with("seconds", Incident.MAX_DELAY_MILLIS / 1000)
                         .fixedBy("safekit log application -m " + module);
-        if (!incident.failure().affectsClients()) {
+        if (incident.remedy() == Incident.Remedy.RESTART_ONLY) {
             return problem;
         }
         return outage(problem, mode).with(incident.isDown() ? Impact.NOT_SERVING : Impact.NONE);

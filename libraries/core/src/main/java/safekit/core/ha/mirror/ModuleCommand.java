@@ -59,6 +59,11 @@ public record ModuleCommand(
         return new ModuleCommand(command, false, CALLED_BY + author, false, "");
     }
 
+    /** A command of a component, which counts for maxloop. */
+    public static ModuleCommand automatic(String author, Command command) {
+        return new ModuleCommand(command, false, CALLED_BY + author, true, "");
+    }
+
     /** The begin of the text for an action of a failover rule; the label of the rule follows. */
     public static final String FROM_RULE = "from failover rule ";
 
@@ -76,6 +81,13 @@ public record ModuleCommand(
     /** Whether this user, script or component gave the order. */
     public boolean isBy(String name) {
         return author.equals(CALLED_BY + name);
+    }
+
+    /** Scripts report a failed start with a command such as {@code safekit stop -i start_prim}. */
+    public boolean reportsFailedStart() {
+        return counted
+                && author.startsWith(CALLED_BY + "start")
+                && (command == Command.stop || command == Command.stopstart);
     }
 
     /** The line of the module log for this order. */

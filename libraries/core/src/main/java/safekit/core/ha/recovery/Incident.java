@@ -3,14 +3,20 @@ package safekit.core.ha.recovery;
 import java.util.OptionalLong;
 
 /**
- * The recent history of one {@link Failure}.
+ * The recent history of a part of the application that has failed.
  *
+ * @param subject the resource of a process or checker, a failover rule, or a start script
  * @param restartedAt the time of the last restart
  * @param cameUp whether its subject has worked since that restart
  * @param upSince since when its subject works; empty while it does not
  */
 public record Incident(
-        Failure failure, int restarts, long restartedAt, boolean cameUp, OptionalLong upSince) {
+        String subject,
+        Remedy remedy,
+        int restarts,
+        long restartedAt,
+        boolean cameUp,
+        OptionalLong upSince) {
     private static final long FIRST_DELAY_MILLIS = 5_000;
 
     /** This bounds the outage after the cause has gone. */
@@ -18,25 +24,34 @@ public record Incident(
 
     private static final long STABLE_MILLIS = 600_000;
 
-    static Incident of(Failure failure) {
-        return new Incident(failure, 0, 0, true, OptionalLong.empty());
+    public enum Remedy {
+        /** Clients are served without this part, so it is never worth a failover. */
+        RESTART_ONLY,
+        RESTART_FIRST,
+        FAILOVER_FIRST,
+        /** A restart would only interrupt what still works, or repeat a start that hangs. */
+        FAILOVER_ONLY
     }
 
-    Incident failedAgain(Failure latest) {
-        return new Incident(latest, restarts, restartedAt, cameUp, OptionalLong.empty());
+    Incident failedAgain(Incident latest) {
+        return new Incident(subject, latest.remedy, restarts, restartedAt, cameUp, latest.upSince);
     }
 
     Incident restarted(long now) {
-        return new Incident(failure, restarts + 1, now, false, upSince);
+        return new Incident(subject, remedy, restarts + 1, now, false, upSince);
     }
 
     Incident working(long now) {
-        return new Incident(
-                failure, restarts, restartedAt, true, OptionalLong.of(upSince.orElse(now)));
+        var since = OptionalLong.of(upSince.orElse(now));
+        return new Incident(subject, remedy, restarts, restartedAt, true, since);
     }
 
     public boolean isDown() {
         return upSince.isEmpty();
+    }
+
+    boolean affectsClients() {
+        return isDown() && remedy != Remedy.RESTART_ONLY;
     }
 
     boolean isRestartDue(long now) {

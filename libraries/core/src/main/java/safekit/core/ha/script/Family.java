@@ -1,6 +1,7 @@
 package safekit.core.ha.script;
 
 import java.util.List;
+import java.util.Optional;
 import safekit.core.base.ModuleState;
 
 /**
@@ -35,6 +36,10 @@ public enum Family {
             case UP -> this == both;
             case STOP, WAIT, UNKNOWN -> false;
         };
+    }
+
+    public static Optional<Family> startedBy(String script) {
+        return START_ORDER.stream().filter(each -> each.start().equals(script)).findFirst();
     }
 
     public String start() {

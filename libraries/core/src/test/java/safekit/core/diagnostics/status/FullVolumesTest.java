@@ -16,7 +16,6 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.Condition.Copy;
 import safekit.core.ha.recovery.Diagnosis;
-import safekit.core.ha.recovery.Failure;
 import safekit.core.ha.recovery.Incident;
 import safekit.core.replication.volume.ImageProblems;
 
@@ -29,7 +28,8 @@ class FullVolumesTest {
                     RecoveryProblems.retrying(
                             "db",
                             new Incident(
-                                    new Failure("start_prim", Failure.Remedy.RESTART_FIRST),
+                                    "start_prim",
+                                    Incident.Remedy.RESTART_FIRST,
                                     3,
                                     0,
                                     false,

@@ -2,148 +2,149 @@ package safekit.core.ha.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import safekit.core.ha.recovery.Failure.Remedy;
-import safekit.core.ha.recovery.Recovery.Action;
+import safekit.core.ha.mirror.Command;
 
 class EscalationTest {
-    private static final Failure SERVER = new Failure("proc.db", Remedy.RESTART_FIRST);
     private static final long MINUTE = 60_000;
 
-    private Recovery recovery = Recovery.NONE;
-    private long now;
+    private final Driver node = new Driver("escalate");
+    private final List<Effect> restart = List.of(new Effect.RestartServices(List.of(node.server)));
+    private final List<Effect> failover = failoverFor(Driver.PROCESS);
 
-    private Action fails(Failure failure, Standby peer) {
-        Recovery.Decision decision = recovery.failed(failure, peer, 3, now);
-        recovery = decision.next();
-        return decision.action();
+    private static List<Effect> failoverFor(String subject) {
+        return List.of(new Effect.FailOver(subject, Driver.command(Command.stopstart)));
     }
 
-    private void worksFor(long millis) {
-        recovery = recovery.observed(_ -> true, now).serving(true, now);
-        now += millis;
-        recovery = recovery.observed(_ -> true, now).serving(true, now);
+    private List<Effect> crashes(Standby peer) {
+        node.peer = peer;
+        return node.crashes();
+    }
+
+    private List<Effect> showsErrors(Standby peer) {
+        node.peer = peer;
+        node.checkFails(Symptom.ERROR);
+        return node.ruleFires(Command.stopstart);
     }
 
     @Test
     void the_last_node_retries_forever_with_a_growing_delay() {
         var seconds = new ArrayList<Long>();
-        for (; now <= 1000 * MINUTE; now += 1000) {
-            if (fails(SERVER, Standby.UNABLE) == Action.RESTART) {
-                seconds.add(now / 1000);
+        for (long second = 0; second <= 100 * 60; second++, node.now += 1000) {
+            if (crashes(Standby.UNABLE).equals(restart)) {
+                seconds.add(second);
             }
         }
-        assertThat(seconds)
-                .startsWith(0L, 5L, 15L, 35L, 75L, 135L, 195L)
-                .endsWith(59_895L, 59_955L);
-        assertThat(recovery.incidents().values()).allMatch(each -> each.persists(now));
+        assertThat(seconds).startsWith(0L, 5L, 15L, 35L, 75L, 135L, 195L).endsWith(5_895L, 5_955L);
+        assertThat(node.state.incidents()).singleElement().matches(each -> each.persists(node.now));
+        assertThat(node.state.serverKeepsFailing(node.situation())).isTrue();
     }
 
     @Test
     void repeated_crashes_fail_over_unless_the_peer_has_had_them_too() {
         for (int crash = 0; crash < 3; crash++) {
-            assertThat(fails(SERVER, Standby.READY)).isEqualTo(Action.RESTART);
-            worksFor(MINUTE);
+            assertThat(crashes(Standby.READY)).isEqualTo(restart);
+            node.worksFor(MINUTE);
         }
-        assertThat(fails(SERVER, Standby.UNSTABLE)).isEqualTo(Action.RESTART);
-        worksFor(MINUTE);
-        assertThat(fails(SERVER, Standby.READY)).isEqualTo(Action.FAIL_OVER);
-        assertThat(recovery.standby(now)).isEqualTo(Standby.UNSTABLE);
+        assertThat(crashes(Standby.UNSTABLE)).isEqualTo(restart);
+        node.worksFor(MINUTE);
+        assertThat(crashes(Standby.READY)).isEqualTo(failover);
+        assertThat(node.state.standby(node.now)).isEqualTo(Standby.UNSTABLE);
     }
 
     @Test
     void an_application_that_never_worked_here_is_returned() {
-        var page = new Failure("http.site", Remedy.FAILOVER_ONLY);
-        assertThat(fails(page, Standby.UNSTABLE)).isEqualTo(Action.FAIL_OVER);
-        assertThat(recovery.standby(now)).isEqualTo(Standby.UNABLE);
+        assertThat(showsErrors(Standby.UNSTABLE)).isEqualTo(failoverFor(Driver.CHECKER));
+        assertThat(node.state.standby(node.now)).isEqualTo(Standby.UNABLE);
     }
 
     @Test
     void the_node_where_it_last_worked_takes_it_back() {
-        worksFor(MINUTE);
-        assertThat(fails(SERVER, Standby.UNSTABLE)).isEqualTo(Action.RESTART);
-        assertThat(fails(SERVER, Standby.UNSTABLE)).isEqualTo(Action.FAIL_OVER);
-        assertThat(recovery.standby(now)).isEqualTo(Standby.UNSTABLE);
+        node.worksFor(MINUTE);
+        assertThat(crashes(Standby.UNSTABLE)).isEqualTo(restart);
+        assertThat(crashes(Standby.UNSTABLE)).isEqualTo(failover);
+        assertThat(node.state.standby(node.now)).isEqualTo(Standby.UNSTABLE);
     }
 
     @Test
     void rare_crashes_never_add_up() {
         for (int crash = 0; crash < 10; crash++) {
-            assertThat(fails(SERVER, Standby.READY)).isEqualTo(Action.RESTART);
-            worksFor(10 * MINUTE);
+            assertThat(crashes(Standby.READY)).isEqualTo(restart);
+            node.worksFor(10 * MINUTE);
         }
     }
 
     @Test
     void a_node_that_cannot_start_it_declines_the_role_for_longer_each_time() {
         for (long hold : List.of(15L, 60L, 240L, 960L, 1440L, 1440L)) {
-            recovery = recovery.withoutIncidents();
-            assertThat(fails(SERVER, Standby.UNSTABLE)).isEqualTo(Action.RESTART);
-            assertThat(fails(SERVER, Standby.UNSTABLE)).isEqualTo(Action.FAIL_OVER);
-            now += hold * MINUTE;
-            assertThat(recovery.standby(now - 1)).isEqualTo(Standby.UNABLE);
-            assertThat(recovery.standby(now)).isEqualTo(Standby.READY);
+            node.getsRoleBack();
+            assertThat(crashes(Standby.UNSTABLE)).isEqualTo(restart);
+            assertThat(crashes(Standby.UNSTABLE)).isEqualTo(failover);
+            node.now += hold * MINUTE;
+            assertThat(node.state.standby(node.now - 1)).isEqualTo(Standby.UNABLE);
+            assertThat(node.state.standby(node.now)).isEqualTo(Standby.READY);
         }
     }
 
     @Test
-    void an_error_page_causes_one_failover_and_no_restart() {
-        var page = new Failure("http.site", Remedy.FAILOVER_ONLY);
-        assertThat(fails(page, Standby.UNABLE)).isEqualTo(Action.WAIT);
-        assertThat(fails(page, Standby.READY)).isEqualTo(Action.FAIL_OVER);
-        now += 60 * MINUTE;
-        assertThat(fails(page, Standby.READY)).isEqualTo(Action.WAIT);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        // diagnosis, symptom, restarted, seconds down, idle and suspended, crowded
-        "STARTING, REFUSED, true, 45, 45, 0, false",
-        "STARTING, REFUSED, true, 7200, 2, 0, false",
-        "STARTING, STARTING, false, 7200, 100, 0, false",
-        "FAILED, REFUSED, true, 300, 300, 0, false",
-        "FAILED, REFUSED, false, 30, 30, 0, false",
-        "OVERLOADED, BUSY, false, 600, 600, 0, true",
-        "ERROR, BUSY, false, 600, 600, 0, false",
-        "OVERLOADED, TIMEOUT, false, 600, 2, 0, false",
-        "OVERLOADED, TIMEOUT, false, 600, 600, 0, true",
-        "HUNG, TIMEOUT, false, 30, 30, 0, false",
-        "HUNG, TIMEOUT, true, 15, 0, 10, true",
-        "ERROR, ERROR, true, 600, 600, 0, false",
-    })
-    void a_failed_check_is_diagnosed(
-            Diagnosis expected,
-            Symptom symptom,
-            boolean restarted,
-            int down,
-            int idle,
-            int suspended,
-            boolean crowded) {
-        var seen =
-                new Diagnosis.Evidence(
-                        symptom,
-                        restarted,
-                        Duration.ofSeconds(down),
-                        Duration.ofSeconds(idle),
-                        Duration.ofSeconds(suspended),
-                        crowded);
-        assertThat(Diagnosis.of(seen, Duration.ofMinutes(5))).isEqualTo(expected);
+    void an_administrator_ends_the_hold() {
+        showsErrors(Standby.READY);
+        node.observe(new Observation.Reset());
+        assertThat(node.state.standby(node.now)).isEqualTo(Standby.READY);
     }
 
     @Test
-    void a_start_that_hangs_after_a_failover_is_cut_short() {
-        Duration configured = Duration.ofMinutes(5);
-        assertThat(recovery.isOnTrial(Standby.READY)).isFalse();
-        assertThat(recovery.isOnTrial(Standby.UNSTABLE)).isTrue();
-        assertThat(Diagnosis.startTimeout(configured, true, 0)).hasMinutes(1);
-        assertThat(Diagnosis.startTimeout(configured, true, 3)).hasMinutes(8);
-        assertThat(Diagnosis.startTimeout(configured, false, 0)).hasMinutes(5);
-        worksFor(MINUTE);
-        assertThat(recovery.isOnTrial(Standby.UNSTABLE)).isFalse();
+    void an_error_page_causes_one_failover_and_no_restart() {
+        assertThat(showsErrors(Standby.UNABLE)).isEmpty();
+        node.peer = Standby.READY;
+        assertThat(node.tick()).isEqualTo(failoverFor(Driver.CHECKER));
+        node.now += 60 * MINUTE;
+        assertThat(showsErrors(Standby.READY)).isEmpty();
+    }
+
+    @Test
+    void nothing_is_done_during_maintenance() {
+        node.supervised = false;
+        assertThat(crashes(Standby.READY)).isEmpty();
+        node.supervised = true;
+        assertThat(node.tick()).isEqualTo(restart);
+    }
+
+    @Test
+    void other_commands_are_executed_as_they_are() {
+        var stopstart = Driver.command(Command.stopstart);
+        node.resources.put("ip.10.0.0.1", "down");
+        assertThat(
+                        node.observe(
+                                new Observation.RuleFired(
+                                        "ip_failure", List.of("ip.10.0.0.1"), stopstart)))
+                .isEmpty();
+        assertThat(
+                        node.observe(
+                                new Observation.ProcessFailed(
+                                        node.server, Driver.command(Command.stop))))
+                .isEmpty();
+        assertThat(node.observe(new Observation.StartFailed(stopstart)))
+                .as("no script runs")
+                .isEmpty();
+        assertThat(
+                        new Driver("maxloop")
+                                .observe(new Observation.ProcessFailed(node.server, stopstart)))
+                .isEmpty();
+    }
+
+    @Test
+    void a_step_leaves_its_input_unchanged() {
+        node.worksFor(MINUTE);
+        Recovery before = node.state;
+        for (int attempt = 0; attempt < 2; attempt++) {
+            node.state = before;
+            node.checkFails(Symptom.FAILED);
+            assertThat(crashes(Standby.READY)).isEqualTo(restart);
+        }
+        assertThat(before.incidents()).isEmpty();
+        assertThat(before.diagnosis(Driver.CHECKER)).isNull();
     }
 }

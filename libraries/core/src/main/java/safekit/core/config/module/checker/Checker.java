@@ -48,6 +48,10 @@ public sealed interface Checker {
             return name().toLowerCase(Locale.ROOT);
         }
 
+        public boolean isClassOf(String resource) {
+            return resource.startsWith(tag() + ".");
+        }
+
         /**
          * Whether a failover rule gets a warning if it names such a resource that no checker sets.
          */
