@@ -79,6 +79,43 @@ class ReplicaFilesTest {
         }
     }
 
+    @Test
+    void an_attribute_that_btrfs_cannot_hold_is_skipped_and_reported() {
+        try (Pair pair = Pair.openWithThird(NotesModule.quick(), Lab.open(4L << 30))) {
+            for (Node node : pair.nodes()) {
+                node.sh("truncate -s 400M xfs && mkfs.xfs -q xfs && mount -o loop xfs replicated")
+                        .orThrow();
+            }
+            pair.paired();
+            String write =
+                    "echo data >replicated/%1$s && setfattr -n user.a -v \"$(printf %%%2$ds)\" replicated/%1$s";
+            pair.node1().sh(write.formatted("before", 17_000)).orThrow();
+            pair.node1().order("replica", "add", "node3", "--size", "1");
+            var site = new ReplicaSite(pair, NotesModule.NAME);
+            site.awaitNewPoint();
+            pair.node1()
+                    .sh(write.formatted("fits", 16_222) + " && " + write.formatted("after", 16_223))
+                    .orThrow();
+
+            String files = site.awaitNewPoint().directory() + "$PWD/replicated";
+            assertThat(
+                            pair.third()
+                                    .sh(
+                                            "cd %s && cat before fits after && getfattr * | grep file"
+                                                    .formatted(files))
+                                    .out())
+                    .isEqualTo("data\ndata\ndata\n# file: fits\n");
+            Await.until(
+                    "status reports it",
+                    PATIENCE,
+                    () ->
+                            pair.node1()
+                                    .safekit("status", "-o", "json")
+                                    .out()
+                                    .contains("REPLICA_UNFIT"));
+        }
+    }
+
     /** Nobody reads the archive to its end, so the script blocks while the image is mounted. */
     private static void killedWhileMounted(Node node) {
         String loops = "losetup --list | grep -F \"$PWD/scratch/\"";
