@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import safekit.linux.file.FileTree;
 
 /**
  * Real processes and mounts. The write protection stands for any mount of ours over the directory.
@@ -37,7 +38,7 @@ class BypassesTest {
         for (Process process : processes) {
             process.destroyForcibly().waitFor();
         }
-        for (Path point : List.of(elsewhere, volume, volume.getParent())) {
+        for (Path point : List.of(elsewhere, volume, FileTree.parent(volume))) {
             while (MountTable.read().top(point) != null) {
                 MountCalls.detach(point);
             }

@@ -29,7 +29,7 @@ final class FileSync {
     static void run(ModuleHome module, Consumer<LogLine> log) {
         var arguments = ServiceOperations.SYNC_FILES.forModule(module.name());
         var request = new LocalMessage.Request("root", "/", Map.of(), arguments.words());
-        var output = new StringBuffer();
+        var output = new StringBuilder();
         try (var safeadmin = LocalConnection.to(module.home().controlSocket())) {
             Future<Integer> answer =
                     Threads.call(

@@ -18,7 +18,6 @@ import safekit.core.diagnostics.status.Member;
 import safekit.core.diagnostics.status.ReplicaVerdict;
 import safekit.core.diagnostics.status.StatusEvaluator;
 import safekit.core.diagnostics.status.Verdict;
-import safekit.core.replication.replica.Promotion;
 
 /** Reads {@code safekit status} as an administrator does who knows that no server is lost. */
 record Advice(Sites sites) {
@@ -36,16 +35,17 @@ record Advice(Sites sites) {
         for (Fix fix : problems.isEmpty() ? List.<Fix>of() : problems.getFirst().remedies()) {
             String condition = fix.when() instanceof Text.Phrase(String key, var _) ? key : "";
             if (UNTRUE.contains(condition)
-                    || (condition.equals("when.wayBack")
-                            && (earlier == 0
-                                    || !sites.broken.contains(sites.replica)
-                                    || sites.replica.promotion.value() instanceof Promotion moved
-                                            && moved.returned()))) {
+                    || (condition.equals("when.wayBack") && (earlier == 0 || !failsOnReplica()))) {
                 break;
             }
             fixes.add(fix.node().isEmpty() ? Fix.on(rightData().name, fix.command()) : fix);
         }
         return fixes;
+    }
+
+    private boolean failsOnReplica() {
+        return sites.broken.contains(sites.replica)
+                && sites.replica.gate(sites.removed).admitsReplica();
     }
 
     private PairNode rightData() {

@@ -51,13 +51,8 @@ final class Job {
                         .contains(step.action());
         boolean succeeded;
         if (step.action() == Action.LOOK) {
-            boolean isDown =
-                    node != null
-                            && sites.reach(host, node)
-                            && node.hasFailbackData
-                            && node.standing == Standing.STALE;
             steppedDown =
-                    isDown && node.isConsistent && node.end != Condition.End.ORDERED ? node : null;
+                    node != null && sites.reach(host, node) && hasSteppedDown(node) ? node : null;
             move = move.step(new Move.Event.Seen(sites.seenFrom(host), host.name));
             return;
         } else if (node == null) {
@@ -86,6 +81,13 @@ final class Job {
             wasServing = sites.referee.isServing(node == null ? replica : node);
         }
         move = move.step(succeeded ? new Move.Event.Done() : new Move.Event.Failed());
+    }
+
+    private static boolean hasSteppedDown(PairNode node) {
+        return node.hasFailbackData
+                && node.standing == Standing.STALE
+                && node.isConsistent
+                && node.end != Condition.End.ORDERED;
     }
 
     void crash() {

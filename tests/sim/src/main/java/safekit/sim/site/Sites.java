@@ -22,7 +22,7 @@ import safekit.sim.chance.Draw;
 final class Sites {
     static final ReplicaPlan PLAN =
             new ReplicaPlan("db", 1, "replica", "/store", true, 0, 48, List.of(), List.of());
-    private static final Duration BOOT_WAIT = Duration.ofMillis(40_000);
+    private static final Duration BOOT_WAIT = Duration.ofSeconds(40);
     private static final long MILLIS_PER_EVENT = 1000;
 
     final Set<MoveRule> removed;

@@ -1,6 +1,6 @@
 package safekit.core.ha.site;
 
-import static safekit.core.ha.site.Step.of;
+import static safekit.core.ha.site.Step.here;
 import static safekit.core.ha.site.Step.on;
 import static safekit.core.ha.site.Step.recording;
 
@@ -75,21 +75,21 @@ public record Move(List<Step> steps, List<Step> undo, boolean hasFailed) {
                 String primary = sites.primaries().getFirst();
                 steps.addAll(
                         List.of(
-                                of(Action.TEST_START),
-                                of(Action.CONFIGURE_SITE),
-                                of(Action.PREPARED)));
+                                here(Action.TEST_START),
+                                here(Action.CONFIGURE_SITE),
+                                here(Action.PREPARED)));
                 steps.addAll(
                         List.of(
                                 on(primary, Action.HAND_OVER),
                                 on(primary, Action.EXCHANGE),
-                                of(Action.STOP_RECEIVING)));
+                                here(Action.STOP_RECEIVING)));
             }
             case UNPLANNED, UNDO_FAILBACK -> {
                 steps.addAll(
                         List.of(
-                                of(Action.CONFIGURE_SITE),
-                                of(Action.PREPARED),
-                                of(Action.STOP_RECEIVING)));
+                                here(Action.CONFIGURE_SITE),
+                                here(Action.PREPARED),
+                                here(Action.STOP_RECEIVING)));
                 steps.add(
                         recording(
                                 Action.RECORD,
@@ -98,18 +98,18 @@ public record Move(List<Step> steps, List<Step> undo, boolean hasFailed) {
             case RESUME ->
                     steps.addAll(
                             List.of(
-                                    of(Action.CONFIGURE_SITE),
-                                    of(Action.PREPARED),
-                                    of(Action.STOP_RECEIVING)));
+                                    here(Action.CONFIGURE_SITE),
+                                    here(Action.PREPARED),
+                                    here(Action.STOP_RECEIVING)));
             case SECONDARY_RUNS, FAILED_BACK ->
                     throw new IllegalArgumentException("this promotion is refused");
         }
         steps.addAll(
                 List.of(
-                        of(Action.PROMOTE_DATA),
-                        of(Action.ANNOUNCE),
-                        of(Action.HANDED_OVER),
-                        of(Action.START_SITE)));
+                        here(Action.PROMOTE_DATA),
+                        here(Action.ANNOUNCE),
+                        here(Action.HANDED_OVER),
+                        here(Action.START_SITE)));
         awaitApplication(sites, "", steps);
         return new Move(steps, List.of(), false);
     }
@@ -143,11 +143,11 @@ public record Move(List<Step> steps, List<Step> undo, boolean hasFailed) {
         Promotion promotion = Objects.requireNonNull(sites.promotion());
         var steps = new ArrayList<Step>();
         if (promotion.returned()) {
-            steps.add(of(Action.PREPARED));
+            steps.add(here(Action.PREPARED));
         } else {
             transfer(sites, promotion.returningTo(node), steps);
         }
-        steps.addAll(List.of(of(Action.HANDED_OVER), on(node, Action.EXCHANGE)));
+        steps.addAll(List.of(here(Action.HANDED_OVER), on(node, Action.EXCHANGE)));
         if (!promotion.returned() || !sites.primaries().contains(node)) {
             steps.addAll(List.of(on(node, Action.STOP), on(node, Action.PRIMFORCE)));
         }
@@ -159,13 +159,16 @@ public record Move(List<Step> steps, List<Step> undo, boolean hasFailed) {
         // An earlier release would now carry out a start that has waited since its boot.
         peers.forEach(peer -> steps.add(on(peer, Action.STOP)));
         steps.addAll(
-                List.of(recording(Action.RECORD, null), of(Action.ANNOUNCE), of(Action.DEMOTE)));
+                List.of(
+                        recording(Action.RECORD, null),
+                        here(Action.ANNOUNCE),
+                        here(Action.DEMOTE)));
         peers.forEach(peer -> steps.add(on(peer, Action.AWAIT_REJOIN)));
         return new Move(
                 steps,
                 promotion.returned()
                         ? List.of()
-                        : List.of(of(Action.END_FEED), of(Action.START_SITE)),
+                        : List.of(here(Action.END_FEED), here(Action.START_SITE)),
                 false);
     }
 
@@ -174,22 +177,22 @@ public record Move(List<Step> steps, List<Step> undo, boolean hasFailed) {
         if (sites.obeys(MoveRule.STOPPED_SITE_SENDS)) {
             steps.addAll(
                     List.of(
-                            of(Action.CONFIGURE_SITE),
-                            of(Action.STOP_RECEIVING),
-                            of(Action.PROMOTE_DATA),
-                            of(Action.SERVE_SITE)));
+                            here(Action.CONFIGURE_SITE),
+                            here(Action.STOP_RECEIVING),
+                            here(Action.PROMOTE_DATA),
+                            here(Action.SERVE_SITE)));
         }
         steps.addAll(
                 List.of(
-                        of(Action.END_FEED),
+                        here(Action.END_FEED),
                         recording(Action.RECORD, promotion),
                         on(node, Action.EXCHANGE)));
         steps.addAll(
                 List.of(
                         on(node, Action.RECEIVE),
                         on(node, Action.CATCH_UP),
-                        of(Action.PREPARED),
-                        of(Action.STOP_FLUSHED)));
+                        here(Action.PREPARED),
+                        here(Action.STOP_FLUSHED)));
         if (sites.obeys(MoveRule.RECEIVED_DATA_STARTS)) {
             steps.add(on(node, Action.VERIFY_RECEIVED));
         }
@@ -208,7 +211,7 @@ public record Move(List<Step> steps, List<Step> undo, boolean hasFailed) {
                 List.of(
                         on(self, Action.STOP),
                         on(self, Action.INVALIDATE),
-                        of(Action.RECORD_SOLE_COPY),
+                        here(Action.RECORD_SOLE_COPY),
                         on(owner, Action.LOOK)),
                 List.of(),
                 false);

@@ -70,7 +70,7 @@ public record Step(Action action, String node, @Nullable Promotion promotion) {
         HANDED_OVER
     }
 
-    static Step of(Action action) {
+    static Step here(Action action) {
         return on("", action);
     }
 

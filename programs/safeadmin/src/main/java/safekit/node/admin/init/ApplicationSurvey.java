@@ -164,7 +164,7 @@ final class ApplicationSurvey {
                         .filter(each -> new File(each).length() <= SyncedFile.MAX_BYTES)
                         .sorted(
                                 Comparator.comparing((String each) -> !each.startsWith("/etc/"))
-                                        .thenComparing(each -> Path.of(each).getNameCount()))
+                                        .thenComparingInt(each -> Path.of(each).getNameCount()))
                         .limit(MAX_SYNCED)
                         .sorted()
                         .toList();

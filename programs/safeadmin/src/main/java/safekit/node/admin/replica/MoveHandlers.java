@@ -122,7 +122,7 @@ record MoveHandlers(Site site, Moves moves) {
         List<String> order = plans.size() == 1 ? List.of() : startOrder(plans);
         var calls = new LinkedHashMap<ReplicaPlan, Call>();
         plans.stream()
-                .sorted(Comparator.comparing(each -> order.indexOf(each.module())))
+                .sorted(Comparator.comparingInt(each -> order.indexOf(each.module())))
                 .forEach(each -> calls.put(each, callFor.apply(each.module())));
         moves.run(calls, planner, call);
     }

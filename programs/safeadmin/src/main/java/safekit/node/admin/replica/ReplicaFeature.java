@@ -341,12 +341,12 @@ public final class ReplicaFeature implements Feature {
 
     private void reconcilePair(String module, List<Problem> problems)
             throws IOException, CommandFailed {
+        ReplicaPlan plan = replicas.find(module);
         if (pair.modules().contains(module)) {
             bootWait.problem(module).ifPresent(problems::add);
             pair.reconcile(module).ifPresent(problems::add);
             Optional.ofNullable(feeding(module)).map(fitness::known).ifPresent(problems::addAll);
-        } else if (replicas.find(module) instanceof ReplicaPlan plan
-                && nodes.isOnline(plan.node())) {
+        } else if (plan != null && nodes.isOnline(plan.node())) {
             boolean _ = bootWait.hears(plan.node()); // This node may be the arbiter.
         }
     }
@@ -358,7 +358,8 @@ public final class ReplicaFeature implements Feature {
                 site.keeper().reconcile(known);
             }
         }
-        if (replicas.find(module) instanceof ReplicaPlan plan && plan.node().equals(nodes.own())) {
+        ReplicaPlan plan = replicas.find(module);
+        if (plan != null && plan.node().equals(nodes.own())) {
             problems.addAll(stores.run(plan));
         }
     }
