@@ -41,6 +41,7 @@ final class ApplicationFailures {
 
     private @Nullable Problem missingProcess;
     private @Nullable ModuleCommand lastCommand;
+    private boolean hasEnded;
     private List<String> blamed = List.of();
 
     ApplicationFailures(ModuleParts parts) {
@@ -102,6 +103,7 @@ final class ApplicationFailures {
 
     /** Leaves the causes of an automatic stop for safeadmin, which reports them from now on. */
     void ended() {
+        hasEnded = true;
         var causes = new ArrayList<Problem>();
         ModuleCommand command = lastCommand;
         if (command != null && command.counted()) {
@@ -172,7 +174,8 @@ final class ApplicationFailures {
     private Problem checkerProblem(String resource) {
         Problem down =
                 ApplicationProblems.checkerDown(parts.home().name(), resource, error(resource));
-        Diagnosis diagnosis = parts.recovery().diagnosis(resource);
+        // A stopped application is neither starting nor overloaded.
+        Diagnosis diagnosis = hasEnded ? null : parts.recovery().diagnosis(resource);
         if (diagnosis == null) {
             return down;
         }
