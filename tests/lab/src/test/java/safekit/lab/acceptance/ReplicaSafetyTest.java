@@ -11,12 +11,19 @@ import safekit.lab.host.Await;
 import safekit.lab.host.Cut;
 import safekit.lab.product.BucketServer;
 import safekit.lab.product.Node;
+import safekit.lab.product.NotesModule;
 
 /**
  * What goes wrong around a promotion: failed starts, wrong volumes, a returning site, the store.
  */
 @Tag("lab")
 class ReplicaSafetyTest extends WithReplica {
+    /** Backups need this mode. */
+    @Override
+    NotesModule module() {
+        return super.module().withReplication("async", "second");
+    }
+
     private static String status(Node node) {
         return node.safekit("status", "-o", "json").out();
     }
@@ -125,9 +132,7 @@ class ReplicaSafetyTest extends WithReplica {
     void a_promoted_replica_has_history_backups_and_a_store_that_grows() {
         command(replica, "promote --planned");
         String time = write(replica, "promoted");
-        sh(
-                replica,
-                "RESTIC_PASSWORD=secret safekit/safekit backup set $PWD/backups -m notes");
+        sh(replica, "RESTIC_PASSWORD=secret safekit/safekit backup set $PWD/backups -m notes");
         sh(replica, "safekit/safekit backup now -m notes");
         write(replica, "damaged");
         assertThat(restored("--at " + time)).isEqualTo("promoted");

@@ -37,9 +37,13 @@ abstract class WithReplica {
 
     @RegisterExtension final FailureReport report = new FailureReport(() -> pair.nodes());
 
+    NotesModule module() {
+        return NotesModule.quick();
+    }
+
     @BeforeAll
     void open() {
-        pair = Pair.openWithThird(NotesModule.quick(), Lab.open(4L << 30, "default", "private"));
+        pair = Pair.openWithThird(module(), Lab.open(4L << 30, "default", "private"));
         node1 = pair.node1();
         node2 = pair.node2();
         replica = pair.third();
