@@ -113,6 +113,10 @@ public record ResolvedService(
         return Stream.concat(units.stream(), workers.stream()).toList();
     }
 
+    public List<String> allIds() {
+        return allUnits().stream().map(SystemdUnit::id).toList();
+    }
+
     /** The units that must run for the service to count as running. */
     public List<SystemdUnit> requiredUnits() {
         return allUnits().stream().filter(unit -> !skipped.contains(unit)).toList();

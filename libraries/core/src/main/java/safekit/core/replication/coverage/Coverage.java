@@ -26,8 +26,7 @@ public record Coverage(String module, List<String> covered, Predicate<String> is
     private static final int EXAMPLES = 8;
 
     public boolean misses(WrittenFile file) {
-        return covered.stream().noneMatch(path -> Paths.contains(path, file.path()))
-                && DataFiles.isData(file.path(), isBinary);
+        return !Paths.isInAny(file.path(), covered) && DataFiles.isData(file.path(), isBinary);
     }
 
     /** The first few unreplicated files of each location. */
@@ -40,21 +39,13 @@ public record Coverage(String module, List<String> covered, Predicate<String> is
 
     /** One problem for each location that has unreplicated files. */
     public List<Problem> problems(String node, List<WrittenFile> files) {
-        var examples = new LinkedHashMap<String, WrittenFile>();
-        byLocation(files).forEach((location, all) -> examples.put(location, all.getFirst()));
-        List<String> directories =
-                examples.entrySet().stream()
-                        .filter(each -> !each.getKey().equals(each.getValue().path()))
-                        .map(Map.Entry::getKey)
-                        .toList();
-        return examples.entrySet().stream()
-                .map(
-                        each ->
-                                problem(
-                                        each.getKey(),
-                                        each.getValue(),
-                                        replicate(module, node, directories)))
-                .toList();
+        Map<String, List<WrittenFile>> locations = byLocation(files);
+        var directories = new ArrayList<>(locations.keySet());
+        files.forEach(file -> directories.remove(file.path()));
+        Fix replicate = replicate(module, node, directories);
+        var problems = new ArrayList<Problem>();
+        locations.forEach((at, all) -> problems.add(problem(at, all.getFirst(), replicate)));
+        return problems;
     }
 
     private Map<String, List<WrittenFile>> byLocation(Collection<WrittenFile> files) {

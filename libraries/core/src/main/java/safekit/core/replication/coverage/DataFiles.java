@@ -88,7 +88,7 @@ public final class DataFiles {
                                 || VOLUME.matcher(directory).matches())
                         && (!UsedFiles.belongsToNode(directory)
                                 || directory.matches("/var/(db|log)/.+"))
-                        && others.stream().noneMatch(other -> Paths.contains(directory, other)));
+                        && !Paths.containsAny(directory, others));
     }
 
     /**
@@ -135,8 +135,7 @@ public final class DataFiles {
     public static String location(String file, List<String> others) {
         for (int end = file.indexOf('/', 1); end > 0; end = file.indexOf('/', end + 1)) {
             String directory = file.substring(0, end);
-            if (!SHARED.matcher(directory).matches()
-                    && others.stream().noneMatch(other -> Paths.contains(directory, other))) {
+            if (!SHARED.matcher(directory).matches() && !Paths.containsAny(directory, others)) {
                 return directory;
             }
         }

@@ -34,10 +34,7 @@ public record ScheduledJobs(Collection<String> users, Collection<String> directo
         }
         return PROGRAM.matcher(command)
                 .results()
-                .anyMatch(
-                        found ->
-                                directories.stream()
-                                        .anyMatch(each -> Paths.contains(each, found.group(1))));
+                .anyMatch(found -> Paths.isInAny(found.group(1), directories));
     }
 
     /** Whether another node can get this crontab without running any of its jobs a second time. */

@@ -43,33 +43,23 @@ public record StandbyDifferences(
     /** The directory with which a file can be replicated. Its name must fit into a typed list. */
     public static Optional<String> directoryFor(String file, List<String> others) {
         return Optional.of(DataFiles.location(file, others))
-                .filter(
-                        each ->
-                                !each.equals(file)
-                                        && each.matches("[^\\s,;%'\"]+")
-                                        && DataFiles.isReplicable(each, others));
+                .filter(each -> !each.equals(file) && each.matches("[^\\s,;%'\"]+"))
+                .filter(each -> DataFiles.isReplicable(each, others));
     }
 
     public List<Problem> problems(String module, String node, String peer) {
         var problems = new ArrayList<Problem>();
         List<String> trees = directories.keySet().stream().limit(MAX_REPORTED).toList();
+        Fix replicate = Coverage.replicate(module, node, trees);
         for (String each : trees) {
             problems.add(
-                    problem(
-                            module,
-                            peer,
-                            each,
-                            directories.getOrDefault(each, each),
-                            Coverage.replicate(module, node, trees)));
+                    problem(module, peer, each, directories.getOrDefault(each, each), replicate));
         }
         if (!files.isEmpty()) {
             List<String> first = files.stream().limit(MAX_REPORTED).toList();
-            Fix copy =
-                    Fix.on(
-                                    node,
-                                    "safekit module copy-files %s -m %s"
-                                            .formatted(Coverage.shellWords(first), module))
-                            .when("when.copy", node);
+            String command =
+                    "safekit module copy-files " + Coverage.shellWords(first) + " -m " + module;
+            Fix copy = Fix.on(node, command).when("when.copy", node);
             problems.add(problem(module, peer, first.getFirst(), String.join(", ", first), copy));
         }
         if (!packages.isEmpty()) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -82,7 +83,7 @@ final class Application {
     private static Set<String> units(List<String> services) throws IOException {
         var units = new HashSet<String>();
         for (ResolvedService service : ModuleServices.resolve(services)) {
-            service.allUnits().forEach(unit -> units.add(unit.id()));
+            units.addAll(service.allIds());
         }
         return units;
     }
@@ -92,11 +93,7 @@ final class Application {
         List<List<String>> services = List.of(managedServices, allServices);
         if (!services.equals(resolvedServices)) {
             managed = resolver.units(managedServices);
-            monitored =
-                    resolver.units(
-                            allServices.stream()
-                                    .filter(name -> !managedServices.contains(name))
-                                    .toList());
+            monitored = resolver.units(allServices);
             resolvedServices = services;
         }
     }
@@ -106,6 +103,13 @@ final class Application {
                 || group.unit().startsWith("safekit-ocf-" + module + ":")
                 || managed.contains(group.unit())
                 || adopted.contains(group);
+    }
+
+    /** Those of the closed files that are the application's. */
+    List<WrittenFile> filesAmong(Map<WrittenFile, ControlGroup> closed) {
+        var own = new HashMap<>(closed);
+        own.values().removeIf(group -> !includes(group));
+        return List.copyOf(own.keySet());
     }
 
     /** The files that the application has open for writing. */

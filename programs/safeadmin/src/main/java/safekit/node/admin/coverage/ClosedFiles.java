@@ -7,7 +7,6 @@ import static java.lang.System.Logger.Level.INFO;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,16 +81,16 @@ final class ClosedFiles {
     }
 
     /** Watches these files and directories from now on, and no others. */
-    void watch(List<Path> places, MountTable mounts) throws IOException {
+    void watch(List<String> places, MountTable mounts) throws IOException {
         if (events != null) {
             events.watchNothing();
         }
-        for (Path place : places) {
+        for (String place : places) {
             try {
-                Mount mount = Objects.requireNonNull(mounts.containing(place));
-                started().watch(Path.of(mount.point()), place);
+                Mount mount = Objects.requireNonNull(mounts.containing(Path.of(place)));
+                started().watch(Path.of(mount.point()), Path.of(place));
             } catch (IOException removedOrUnsupported) {
-                LOG.log(DEBUG, "cannot watch {0} for writes: {1}", place, removedOrUnsupported);
+                LOG.log(DEBUG, "cannot watch {0} for reads: {1}", place, removedOrUnsupported);
             }
         }
     }
@@ -105,20 +104,15 @@ final class ClosedFiles {
         return events;
     }
 
-    /** The files since the last call, by the cgroup of their writer. */
-    Map<ControlGroup, List<WrittenFile>> take() throws IOException {
-        var files = new HashMap<ControlGroup, List<WrittenFile>>();
-        for (var each : Map.copyOf(collected).entrySet()) {
-            collected.remove(each.getKey());
-            Writer writer = each.getValue();
-            List<WrittenFile> ofGroup =
-                    files.computeIfAbsent(writer.group(), _ -> new ArrayList<>());
-            started()
-                    .resolve(each.getKey())
-                    .ifPresent(
-                            path ->
-                                    ofGroup.add(
-                                            new WrittenFile(path.toString(), writer.program())));
+    /** The files since the last call, each with the cgroup of its writer. */
+    Map<WrittenFile, ControlGroup> take() throws IOException {
+        var files = new HashMap<WrittenFile, ControlGroup>();
+        for (FileEvents.Name name : List.copyOf(collected.keySet())) {
+            Writer writer = Objects.requireNonNull(collected.remove(name));
+            Path path = started().resolve(name).orElse(null);
+            if (path != null) {
+                files.put(new WrittenFile(path.toString(), writer.program()), writer.group());
+            }
         }
         filesPerDirectory.clear();
         return files;

@@ -1,8 +1,10 @@
 package safekit.node.admin.coverage;
 
+import static java.lang.System.Logger.Level.DEBUG;
+import static java.lang.System.Logger.Level.WARNING;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +28,7 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.core.replication.coverage.StandbyDifferences;
+import safekit.core.replication.coverage.WrittenFile;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.PeriodicTask;
 import safekit.node.admin.platform.DaemonContext;
@@ -50,6 +53,7 @@ public final class ComparisonMonitor {
     /** The time for making the same change on the other node. */
     private static final Duration GRACE = Duration.ofMinutes(1);
 
+    private static final DisplayState PRIMARY = new DisplayState(ModuleState.PRIM, Substate.Ready);
     private static final int MAX_READ_FILES = 10_000;
     private static final int MAX_REMEMBERED = 50;
 
@@ -57,7 +61,7 @@ public final class ComparisonMonitor {
     private final ProblemBoard board;
     private final StandbyFiles standby;
     private final SyncedPaths synced;
-    private final AtomicReference<@Nullable List<Path>> placesToWatch = new AtomicReference<>();
+    private final AtomicReference<@Nullable List<String>> placesToWatch = new AtomicReference<>();
     private final TimedTasks listings = new TimedTasks();
     private Deadline nextPlaces = Deadline.after(Duration.ZERO);
     private final Map<String, Watch> watches = new ConcurrentHashMap<>();
@@ -73,16 +77,13 @@ public final class ComparisonMonitor {
         volatile List<String> differing = List.of();
 
         List<Problem> problems = List.of();
-
-        /** Attempts that have failed in a row, and the cause of the last. */
-        int failures;
-
-        String cause = "";
+        boolean hasFailed;
+        List<Problem> failure = List.of();
     }
 
-    /** Finds the files that a module keeps equal by itself. */
+    /** Finds the files that a module keeps equal with this peer by itself. */
     public interface SyncedPaths {
-        Set<String> of(String module) throws IOException;
+        Set<String> of(String module, String peer) throws IOException, CommandFailed;
     }
 
     public ComparisonMonitor(DaemonContext context, ProblemBoard board, SyncedPaths synced) {
@@ -98,69 +99,62 @@ public final class ComparisonMonitor {
         }
     }
 
-    void wereRead(String module, List<String> files) {
+    void wereRead(String module, List<WrittenFile> files) {
         Watch watch = watch(module);
         if (watch.read.size() > MAX_READ_FILES) {
             watch.read.clear();
         }
-        if (watch.read.addAll(files) && watch.nextSurvey.remainingNanos() > GRACE.toNanos()) {
+        boolean isNew = watch.read.addAll(files.stream().map(WrittenFile::path).toList());
+        if (isNew && watch.nextSurvey.remainingNanos() > GRACE.toNanos()) {
             watch.nextSurvey = Deadline.after(GRACE);
         }
     }
 
     /** Null unless a comparison has renewed them since the last call. */
-    @Nullable List<Path> takePlacesToWatch() {
+    @Nullable List<String> takePlacesToWatch() {
         return placesToWatch.getAndSet(null);
     }
 
     /** For the health check. If the listing takes too long, the result is that of the last one. */
     public List<Fact> leftBehind(ModuleHome module, ModuleConfig config) throws IOException {
-        if (!watches.containsKey(module.name()) || !isPrimary(module)) {
+        String name = module.name();
+        if (!watches.containsKey(name) || !isPrimary(name)) {
             return List.of();
         }
         try {
-            return listings.start(module.name(), LISTING_TIMEOUT, () -> list(module, config))
-                    .await();
+            return listings.start(name, LISTING_TIMEOUT, () -> list(name, config)).await();
         } catch (TimeoutException | IOException e) {
-            LOG.log(
-                    System.Logger.Level.DEBUG,
-                    "cannot update the list of files that a failover leaves behind",
-                    e);
-            return watch(module.name()).leftBehind;
+            LOG.log(DEBUG, "cannot update the list of files that a failover leaves behind", e);
+            return watch(name).leftBehind;
         }
     }
 
-    private List<Fact> list(ModuleHome module, ModuleConfig config)
-            throws IOException, CommandFailed {
-        Watch watch = watch(module.name());
+    private List<Fact> list(String module, ModuleConfig config) throws IOException, CommandFailed {
         String peer = reachablePeer(module, config);
+        if (peer == null) {
+            return List.of();
+        }
+        Watch watch = watch(module);
         var excluded = new ArrayList<>(StandbyFiles.covered(context));
         StandbyDifferences reported = StandbyDifferences.of(watch.differing, excluded);
         excluded.addAll(reported.directories().keySet());
         excluded.addAll(reported.files());
-        excluded.addAll(localPaths(module, config));
-        watch.leftBehind =
-                peer == null
-                        ? List.of()
-                        : NodeFiles.leftBehind(standby, peer, excluded).places().stream()
-                                .limit(MAX_REMEMBERED)
-                                .map(Fact.class::cast)
-                                .toList();
+        excluded.addAll(localPaths(module, config, peer));
+        List<Fact.LeftBehind> all = new NodeFiles().leftBehind(standby, peer, excluded).places();
+        watch.leftBehind = List.copyOf(all.subList(0, Math.min(all.size(), MAX_REMEMBERED)));
         return watch.leftBehind;
     }
 
-    private boolean isPrimary(ModuleHome module) throws IOException {
-        return context.states()
-                .of(module.name())
-                .equals(new DisplayState(ModuleState.PRIM, Substate.Ready));
+    private boolean isPrimary(String module) throws IOException {
+        return context.states().of(module).equals(PRIMARY);
     }
 
     /** Null also for a module that has nothing to compare. */
-    private @Nullable String reachablePeer(ModuleHome module, ModuleConfig config)
+    private @Nullable String reachablePeer(String module, ModuleConfig config)
             throws IOException, CommandFailed {
         return context.nodes()
-                .peerOf(module)
-                .filter(_ -> !config.directories().isEmpty() && !config.isSelfContained())
+                .peerOf(context.home().module(module))
+                .filter(_ -> StandbyFiles.appliesTo(config))
                 .filter(peer -> !context.members().unreachable().containsKey(peer))
                 .orElse(null);
     }
@@ -174,103 +168,90 @@ public final class ComparisonMonitor {
         try {
             watches.keySet().retainAll(context.modules().configured());
             for (String module : context.modules().configured()) {
-                poll(context.home().module(module), watch(module));
-                problems.addAll(watch(module).problems);
-                // A single failure is usually a change of roles, or a peer that has just become
-                // unreachable.
-                if (watch(module).failures > 1) {
-                    problems.add(failure(watch(module).cause).in(module));
+                Watch watch = watch(module);
+                if (watch.nextRecheck.hasPassed()) {
+                    recheck(module, watch);
                 }
+                problems.addAll(watch.problems);
+                problems.addAll(watch.failure);
             }
         } catch (IOException e) {
-            problems.add(failure(e.toString()));
+            problems.add(failure(SUBJECT, e));
         }
         board.replace(SUBJECT, problems);
     }
 
-    private static Problem failure(String cause) {
-        return ProblemCode.CHECK_FAILED.here().about(SUBJECT).with("error", cause);
+    static Problem failure(String subject, Object cause) {
+        return ProblemCode.CHECK_FAILED.here().about(subject).with("error", cause);
     }
 
-    private void poll(ModuleHome module, Watch watch) {
-        if (watch.failures > 0 && !watch.nextRecheck.hasPassed()) {
-            return;
-        }
+    private void recheck(String module, Watch watch) {
+        watch.nextRecheck = Deadline.after(RECHECK);
         try {
-            if (watch.nextRecheck.hasPassed()) {
-                watch.nextRecheck = Deadline.after(RECHECK);
-                if (watch.nextSurvey.hasPassed() || !watch.differing.isEmpty()) {
-                    compare(module, watch);
-                }
+            if (watch.nextSurvey.hasPassed() || !watch.differing.isEmpty()) {
+                compare(module, watch);
             }
-            watch.failures = 0;
+            watch.hasFailed = false;
+            watch.failure = List.of();
         } catch (IOException | UncheckedIOException | CommandFailed e) {
-            boolean peerIsOlder =
-                    e instanceof CommandFailed failed
-                            && Refusal.UNKNOWN_OPERATION.isIn(failed.sentence());
-            watch.failures = peerIsOlder ? 1 : watch.failures + 1;
-            watch.cause = e instanceof CommandFailed failed ? failed.sentence() : e.toString();
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "{0} cannot be compared with its standby: {1}",
-                    module.name(),
-                    watch.cause);
-            if (!peerIsOlder) {
-                watch.nextSurvey = Deadline.after(GRACE);
-            }
+            String cause = e instanceof CommandFailed failed ? failed.sentence() : e.toString();
+            LOG.log(WARNING, "{0} cannot be compared with its standby: {1}", module, cause);
+            // A single failure is usually a change of roles, or a peer that has just gone.
+            boolean isOlder = Refusal.UNKNOWN_OPERATION.isIn(cause);
+            boolean counts = watch.hasFailed && !isOlder;
+            watch.failure = counts ? List.of(failure(SUBJECT, cause).in(module)) : List.of();
+            watch.hasFailed = true;
+            watch.nextSurvey = isOlder ? watch.nextSurvey : Deadline.after(GRACE);
             watch.nextRecheck = Deadline.after(GRACE);
         }
     }
 
-    private void compare(ModuleHome module, Watch watch) throws IOException, CommandFailed {
-        ModuleConfig config = context.modules().readable(module.name());
+    private void compare(String module, Watch watch) throws IOException, CommandFailed {
+        ModuleConfig config = context.modules().readable(module);
         String peer = config == null ? null : reachablePeer(module, config);
         if (config == null || peer == null) {
             return;
         }
         List<String> covered = StandbyFiles.covered(context);
-        List<String> local = localPaths(module, config);
+        List<String> local = localPaths(module, config, peer);
         var items = new ArrayList<>(local.contains("/") ? List.of() : watch.differing);
-        Stream.concat(covered.stream(), local.stream())
-                .forEach(tree -> items.removeIf(item -> Paths.contains(tree, item)));
+        items.removeIf(item -> Paths.isInAny(item, covered) || Paths.isInAny(item, local));
         watch.differing = standby.differing(peer, items);
         watch.problems =
                 StandbyDifferences.of(watch.differing, covered)
-                        .problems(module.name(), context.cluster().required().ownNode(), peer);
-        if (watch.nextSurvey.hasPassed() && isPrimary(module)) {
-            watch.nextSurvey = Deadline.after(INTERVAL);
-            StandbyDifferences found =
-                    StandbyDifferences.of(
-                            standby.differing(peer, survey(config, watch, covered, local)),
-                            covered);
-            if (watch.differing.isEmpty()) {
-                watch.nextRecheck = Deadline.after(GRACE);
-            }
-            watch.differing =
-                    Stream.of(found.packages(), found.directories().values(), found.files())
-                            .flatMap(each -> each.stream().limit(MAX_REMEMBERED))
-                            .toList();
-            if (nextPlaces.hasPassed()) {
-                nextPlaces = Deadline.after(INTERVAL.minus(RECHECK));
-                List<String> packages = List.copyOf(Packages.installed().keySet());
-                placesToWatch.set(NodeFiles.toWatch(covered, standby.differing(peer, packages)));
-            }
-            if (watch.nextListing.hasPassed()) {
-                watch.nextListing = Deadline.after(Duration.ofDays(1));
-                var _ = list(module, config);
-            }
+                        .problems(module, context.cluster().required().ownNode(), peer);
+        if (!watch.nextSurvey.hasPassed() || !isPrimary(module)) {
+            return;
+        }
+        watch.nextSurvey = Deadline.after(INTERVAL);
+        List<String> used = survey(config, watch, covered, local);
+        StandbyDifferences found = StandbyDifferences.of(standby.differing(peer, used), covered);
+        if (watch.differing.isEmpty()) {
+            watch.nextRecheck = Deadline.after(GRACE);
+        }
+        watch.differing =
+                Stream.of(found.packages(), found.directories().values(), found.files())
+                        .flatMap(each -> each.stream().limit(MAX_REMEMBERED))
+                        .toList();
+        if (nextPlaces.hasPassed()) {
+            nextPlaces = Deadline.after(INTERVAL.minus(RECHECK));
+            List<String> packages = List.copyOf(Packages.installed().keySet());
+            placesToWatch.set(new NodeFiles().toWatch(covered, standby.differing(peer, packages)));
+        }
+        if (watch.nextListing.hasPassed()) {
+            watch.nextListing = Deadline.after(Duration.ofDays(1));
+            var _ = list(module, config);
         }
     }
 
     /** Those that are declared local, synced, or reported as unreplicated data already. */
-    private List<String> localPaths(ModuleHome module, ModuleConfig config) throws IOException {
-        var paths = new ArrayList<>(synced.of(module.name()));
-        for (String each : config.replication().localPaths()) {
-            paths.addAll(List.of(each, Findings.realPath(each)));
-        }
+    private List<String> localPaths(String module, ModuleConfig config, String peer)
+            throws IOException, CommandFailed {
+        var paths = new ArrayList<>(config.replication().localPaths());
+        paths.addAll(StandbyFiles.realPaths(paths));
+        paths.addAll(synced.of(module, peer));
         for (Problem each : board.all()) {
-            if (each.code() == ProblemCode.DATA_NOT_REPLICATED
-                    && each.module().equals(module.name())) {
+            if (each.code() == ProblemCode.DATA_NOT_REPLICATED && each.module().equals(module)) {
                 paths.add(each.subject().item());
             }
         }
@@ -287,22 +268,15 @@ public final class ComparisonMonitor {
         List<String> own =
                 config.directories().stream().map(ReplicatedDirectory::directory).toList();
         var paths = new ArrayList<>(own);
-        Crontabs.guardedBy(services)
-                .forEach(
-                        (path, text) -> {
-                            if (ScheduledJobs.isCopied(path, text)) {
-                                paths.add(path);
-                            }
-                        });
+        Map<String, String> crontabs = Crontabs.guardedBy(services);
+        crontabs.entrySet()
+                .removeIf(each -> !ScheduledJobs.isCopied(each.getKey(), each.getValue()));
+        paths.addAll(crontabs.keySet());
         paths.addAll(watch.read);
         watch.differing.stream().filter(each -> each.startsWith("/")).forEach(paths::add);
-        var survey =
-                new FileSurvey(
-                        own,
-                        Stream.concat(
-                                        local.stream(),
-                                        covered.stream().filter(each -> !own.contains(each)))
-                                .toList());
+        var ignored = new ArrayList<>(local);
+        covered.stream().filter(each -> !own.contains(each)).forEach(ignored::add);
+        var survey = new FileSurvey(own, ignored);
         survey.add(services, paths);
         survey.addPackagedSettings();
         return survey.result().compared();

@@ -7,21 +7,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.diagnostics.problem.Problem;
-import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.replication.coverage.Coverage;
 import safekit.core.replication.coverage.WrittenFile;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.file.BinaryFiles;
-import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.linux.process.ControlGroup;
 import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.cluster.Cluster;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.Systemctl;
@@ -35,8 +32,6 @@ final class CoverageMonitor implements ProblemBoard.Source {
     static final String SUBJECT = "for unreplicated data";
 
     private static final Duration INTERVAL = Duration.ofSeconds(30);
-    private static final Set<String> DISK_FILE_SYSTEMS =
-            Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs");
 
     private final DaemonContext context;
     private final ComparisonMonitor comparisons;
@@ -54,11 +49,8 @@ final class CoverageMonitor implements ProblemBoard.Source {
             String name, ModuleConfig config, List<String> replicated, Coverage coverage) {
         boolean isPrimary(MountTable mounts) {
             return mounts.mounts().stream()
-                    .filter(
-                            mount ->
-                                    mount.type().equals(MountTable.REPLICATED)
-                                            && !mount.isSnapshot())
-                    .anyMatch(mount -> replicated.contains(mount.point()));
+                    .filter(each -> each.type().equals(MountTable.REPLICATED) && !each.isSnapshot())
+                    .anyMatch(each -> replicated.contains(each.point()));
         }
     }
 
@@ -84,34 +76,26 @@ final class CoverageMonitor implements ProblemBoard.Source {
         findings.keySet().retainAll(names);
         running.keySet().retainAll(names);
         var problems = new ArrayList<Problem>();
-        for (Mirror mirror : mirrors) {
-            if (mirror.isPrimary(mounts)) {
-                try {
-                    running.computeIfAbsent(mirror.name(), Application::new)
-                            .setServices(
-                                    ModuleServices.started(mirror.config().user()),
-                                    ModuleServices.names(mirror.config()));
-                } catch (IOException e) {
-                    problems.add(
-                            ProblemCode.CHECK_FAILED
-                                    .here()
-                                    .in(mirror.name())
-                                    .about(SUBJECT)
-                                    .with("error", e));
-                }
+        for (Mirror mirror : mirrors.stream().filter(each -> each.isPrimary(mounts)).toList()) {
+            try {
+                running.computeIfAbsent(mirror.name(), Application::new)
+                        .setServices(
+                                ModuleServices.started(mirror.config().user()),
+                                ModuleServices.names(mirror.config()));
+            } catch (IOException e) {
+                problems.add(ComparisonMonitor.failure(SUBJECT, e).in(mirror.name()));
             }
         }
         if (due) {
             scan(mirrors, mounts);
             nextScan = Deadline.after(INTERVAL);
         }
-        closedFiles.watch(running.isEmpty() ? List.of() : disks(mounts));
+        closedFiles.watch(running.isEmpty() ? List.of() : new NodeFiles(mounts).writableDisks());
         // After a failure, the next call tries again.
         lastMounts = problems.isEmpty() ? mounts : null;
         Cluster cluster = context.cluster().current();
         String node = cluster == null ? "NODE" : cluster.ownNode();
-        mirrors.forEach(
-                mirror -> problems.addAll(findings(mirror).problems(node, mirror.coverage())));
+        mirrors.forEach(each -> problems.addAll(findings(each).problems(node, each.coverage())));
         return problems;
     }
 
@@ -121,35 +105,19 @@ final class CoverageMonitor implements ProblemBoard.Source {
 
     /** A directory that another module replicates counts as covered too. */
     private List<Mirror> mirrors() throws IOException {
-        var configs = new TreeMap<String, ModuleConfig>();
         List<String> common = StandbyFiles.covered(context);
+        var mirrors = new ArrayList<Mirror>();
         for (String module : context.modules().configured()) {
             ModuleConfig config = context.modules().readable(module);
-            if (config != null && !config.directories().isEmpty() && !config.isSelfContained()) {
-                configs.put(module, config);
+            if (config != null && StandbyFiles.appliesTo(config)) {
+                var covered = new ArrayList<>(common);
+                covered.addAll(StandbyFiles.realPaths(config.replication().localPaths()));
+                var coverage = new Coverage(module, covered, BinaryFiles::isBinary);
+                List<String> replicated = StandbyFiles.realPaths(FreedDirectories.of(config));
+                mirrors.add(new Mirror(module, config, replicated, coverage));
             }
         }
-        var mirrors = new ArrayList<Mirror>();
-        configs.forEach(
-                (module, config) -> {
-                    var covered = new ArrayList<>(common);
-                    config.replication()
-                            .localPaths()
-                            .forEach(path -> covered.add(Findings.realPath(path)));
-                    mirrors.add(
-                            new Mirror(
-                                    module,
-                                    config,
-                                    replicated(config),
-                                    new Coverage(module, covered, BinaryFiles::isBinary)));
-                });
         return mirrors;
-    }
-
-    private static List<String> replicated(ModuleConfig config) {
-        return config.directories().stream()
-                .map(each -> Findings.realPath(each.directory()))
-                .toList();
     }
 
     private Findings findings(Mirror mirror) {
@@ -158,52 +126,30 @@ final class CoverageMonitor implements ProblemBoard.Source {
     }
 
     private void scan(List<Mirror> mirrors, MountTable mounts) throws IOException {
-        Map<ControlGroup, List<WrittenFile>> closed = closedFiles.take();
-        Map<ControlGroup, List<WrittenFile>> read = readFiles.take();
-        List<Path> places = running.isEmpty() ? List.of() : comparisons.takePlacesToWatch();
+        Map<WrittenFile, ControlGroup> closed = closedFiles.take();
+        Map<WrittenFile, ControlGroup> read = readFiles.take();
+        List<String> places = running.isEmpty() ? List.of() : comparisons.takePlacesToWatch();
         if (places != null) {
             readFiles.watch(places, mounts);
         }
         Map<ControlGroup, List<Long>> members =
                 running.isEmpty() ? Map.of() : ControlGroup.members();
+        var node = new NodeFiles(mounts);
         for (Mirror mirror : mirrors) {
             var written = new ArrayList<WrittenFile>();
             Application application = running.get(mirror.name());
             if (application != null) {
-                comparisons.wereRead(
-                        mirror.name(),
-                        read.entrySet().stream()
-                                .filter(each -> application.includes(each.getKey()))
-                                .flatMap(each -> each.getValue().stream())
-                                .map(WrittenFile::path)
-                                .toList());
+                comparisons.wereRead(mirror.name(), application.filesAmong(read));
                 written.addAll(application.openFiles(members, mounts, mirror.replicated()));
-                closed.entrySet().stream()
-                        .filter(each -> application.includes(each.getKey()))
-                        .forEach(each -> written.addAll(each.getValue()));
+                written.addAll(application.filesAmong(closed));
             }
             written.removeIf(
-                    file ->
-                            !mirror.coverage().misses(file)
-                                    || !isDisk(mounts.containing(Path.of(file.path()))));
+                    file -> !mirror.coverage().misses(file) || !node.isOnDisk(file.path()));
             findings(mirror).scanned(written, mirror.coverage());
             // Only now, so that what the application wrote while it stopped still counts.
             if (!mirror.isPrimary(mounts)) {
                 running.remove(mirror.name());
             }
         }
-    }
-
-    /** This leaves out images and write protections, which a switchover must be able to unmount. */
-    private static List<Mount> disks(MountTable mounts) {
-        return mounts.mounts().stream()
-                .filter(mount -> isDisk(mount) && mount.options().contains("rw"))
-                .filter(mount -> !mounts.showsImage(mount))
-                .filter(mount -> mount.equals(mounts.top(Path.of(mount.point()))))
-                .toList();
-    }
-
-    static boolean isDisk(@Nullable Mount mount) {
-        return mount != null && DISK_FILE_SYSTEMS.contains(mount.type());
     }
 }

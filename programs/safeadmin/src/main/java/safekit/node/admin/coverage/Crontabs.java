@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.linux.file.PinnedPath;
 import safekit.node.admin.platform.module.OptionalFiles;
@@ -50,12 +49,9 @@ public final class Crontabs {
 
     /** Those with jobs that run only where one of these services does. */
     public static Map<String, String> guardedBy(List<String> services) throws IOException {
-        return read().entrySet().stream()
-                .filter(
-                        each ->
-                                services.stream()
-                                        .map(ScheduledJobs::guard)
-                                        .anyMatch(each.getValue()::contains))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        List<String> guards = services.stream().map(ScheduledJobs::guard).toList();
+        Map<String, String> texts = read();
+        texts.values().removeIf(text -> guards.stream().noneMatch(text::contains));
+        return texts;
     }
 }

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import safekit.core.config.init.ObservedService;
 import safekit.core.config.init.ObservedService.Evidence;
 import safekit.core.replication.coverage.UsedFiles;
+import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;
 import safekit.node.errd.SystemdUnit;
 
@@ -16,6 +17,7 @@ public record Declarations(List<SystemdUnit> units) {
             "FragmentPath,DropInPaths,EnvironmentFiles,Environment,ExecStartPre,ExecStart,WorkingDirectory";
     private static final String PROPERTIES =
             PATHS
+                    + ",Id,LoadState,SubState,UnitFileState"
                     + ",User,DynamicUser,StateDirectory,ConfigurationDirectory,ReadWritePaths,Listen,Triggers";
     private static final String USUAL_PATHS =
             "/var/lib/NAME /var/spool/NAME /srv/NAME /etc/NAME /etc/NAME.conf /etc/default/NAME /etc/sysconfig/NAME";
@@ -25,6 +27,11 @@ public record Declarations(List<SystemdUnit> units) {
 
     public static Declarations of(List<String> units) throws IOException {
         return new Declarations(Systemctl.SYSTEM.show(units, PROPERTIES));
+    }
+
+    /** The real name of a service, without its suffix. */
+    public static String name(ResolvedService service) {
+        return service.realName().replaceFirst("\\.service$", "");
     }
 
     /** Commas separate the names of the properties. */
@@ -54,8 +61,8 @@ public record Declarations(List<SystemdUnit> units) {
                     ObservedService.fileNames(service).stream()
                             .flatMap(
                                     name ->
-                                            Stream.of(USUAL_PATHS.split(" ", -1))
-                                                    .map(each -> each.replace("NAME", name)));
+                                            Stream.of(
+                                                    USUAL_PATHS.replace("NAME", name).split(" ")));
             case OPEN_FOR_WRITING, ABOVE_OPEN_FILE -> Stream.empty();
         };
     }

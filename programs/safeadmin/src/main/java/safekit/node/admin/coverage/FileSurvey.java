@@ -1,8 +1,10 @@
 package safekit.node.admin.coverage;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static safekit.core.config.module.replication.Paths.isInAny;
+
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -25,17 +27,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import safekit.core.config.module.replication.Paths;
 import safekit.core.replication.coverage.StandbyDifferences;
 import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.file.FileTree;
 import safekit.linux.file.PinnedPath;
-import safekit.linux.mount.MountTable;
 import safekit.linux.process.ControlGroup;
 import safekit.node.admin.platform.module.PathAccount;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ResolvedService;
-import safekit.node.errd.SystemdUnit;
 
 /**
  * Finds the files that an application uses. It starts from its services, and follows symbolic links
@@ -64,7 +63,7 @@ public final class FileSurvey {
 
     private final List<String> covered;
     private final List<String> ignored;
-    private final MountTable mounts = MountTable.read();
+    private final NodeFiles node = new NodeFiles();
 
     /** What root has named comes first, so that it is followed without an account's limits. */
     private final Queue<NamedPath> open =
@@ -112,22 +111,18 @@ public final class FileSurvey {
         Map<ControlGroup, List<Long>> members =
                 services.isEmpty() ? Map.of() : ControlGroup.members();
         for (ResolvedService service : ModuleServices.resolve(services)) {
-            var units = new ArrayList<>(service.allUnits().stream().map(SystemdUnit::id).toList());
+            var units = new ArrayList<>(service.allIds());
             boolean isJob = service.name().endsWith(".timer");
             if (isJob) {
                 Declarations.of(units).words("Triggers").forEach(units::add);
             }
-            for (String each :
-                    Declarations.of(units)
-                            .files(service.realName().replaceFirst("\\.service$", ""))) {
+            for (String each : Declarations.of(units).files(Declarations.name(service))) {
                 if (isJob) {
                     addJob(NamedPath.byRoot(each));
                 } else {
                     open.add(NamedPath.byRoot(each));
                 }
-                if (each.startsWith("/etc/")
-                        && UsedFiles.holdsSettings(each)
-                        && !each.startsWith("/etc/init.d/")) {
+                if (each.matches("/etc/(?!init\\.d/).*") && UsedFiles.holdsSettings(each)) {
                     declared.add(each);
                 }
             }
@@ -163,15 +158,13 @@ public final class FileSurvey {
                 .filter(path -> path.endsWith(".service"))
                 .forEach(unit -> servers.removeAll(layout.getOrDefault(unit, Set.of())));
         packages.removeAll(servers);
-        layout.forEach(
-                (path, shippers) -> {
-                    if (path.startsWith("/etc/")
-                            && !path.contains("-available/")
-                            && packages.containsAll(shippers)
-                            && Files.isDirectory(Path.of(path))) {
-                        open.add(NamedPath.byRoot(path));
-                    }
-                });
+        for (var each : layout.entrySet()) {
+            String path = each.getKey();
+            boolean isOwn = path.startsWith("/etc/") && packages.containsAll(each.getValue());
+            if (isOwn && !path.contains("-available/") && Files.isDirectory(Path.of(path))) {
+                open.add(NamedPath.byRoot(path));
+            }
+        }
         followAll();
     }
 
@@ -219,14 +212,12 @@ public final class FileSurvey {
     }
 
     private static Optional<String> text(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || Files.size(file) > MAX_SETTINGS_BYTES) {
+            return Optional.empty();
+        }
         try {
-            return Files.isRegularFile(file) && Files.size(file) <= MAX_SETTINGS_BYTES
-                    ? Optional.of(
-                                    new String(
-                                            PinnedPath.read(file, MAX_SETTINGS_BYTES),
-                                            StandardCharsets.UTF_8))
-                            .filter(text -> text.indexOf(0) < 0)
-                    : Optional.empty();
+            byte[] content = PinnedPath.read(file, MAX_SETTINGS_BYTES);
+            return Optional.of(new String(content, UTF_8)).filter(text -> text.indexOf(0) < 0);
         } catch (PinnedPath.UntrustedLink foreign) {
             return Optional.empty();
         }
@@ -264,16 +255,10 @@ public final class FileSurvey {
         return List.copyOf(directories);
     }
 
-    /** A network file system is the same on both nodes, and may hang. */
     private boolean isLocal(String path) {
-        return !isIn(ignored, path)
+        return !isInAny(path, ignored)
                 && !UsedFiles.belongsToNode(path)
-                && (isIn(covered, path)
-                        || CoverageMonitor.isDisk(mounts.containing(Path.of(path))));
-    }
-
-    private static boolean isIn(List<String> trees, String path) {
-        return trees.stream().anyMatch(each -> Paths.contains(each, path));
+                && (isInAny(path, covered) || node.isOnDisk(path));
     }
 
     private void follow(NamedPath next) throws IOException {
@@ -284,12 +269,8 @@ public final class FileSurvey {
             open.add(target);
             if (Files.isSymbolicLink(path) && !UsedFiles.belongsToNode(real)) {
                 NamedPath parent = next.leadingTo(PathAccount.resolve(FileTree.parent(path)));
-                boolean _ =
-                        addFile(
-                                parent.leadingTo(
-                                        Path.of(parent.path())
-                                                .resolve(path.getFileName())
-                                                .toString()));
+                Path link = Path.of(parent.path()).resolve(path.getFileName());
+                boolean _ = addFile(parent.leadingTo(link.toString()));
             }
         } else if (Files.isRegularFile(path) && UsedFiles.isCompared(real)) {
             named.add(real);
@@ -320,7 +301,7 @@ public final class FileSurvey {
     private void walk(NamedPath tree) throws IOException {
         Path top = Path.of(tree.path());
         boolean isEtc = top.startsWith("/etc");
-        boolean isCovered = isIn(covered, top.toString());
+        boolean isCovered = isInAny(top.toString(), covered);
         int left = isCovered && !isEtc ? MAX_ENTRIES_PER_REPLICATED_TREE : MAX_ENTRIES_PER_TREE;
         var queue = new ArrayDeque<>(List.of(top));
         while (!queue.isEmpty() && files.size() < MAX_VISITED) {
@@ -330,10 +311,11 @@ public final class FileSurvey {
                 visit(tree.leadingTo(path.toString()), isNear);
                 continue;
             }
-            // Debian's servers read only those of the available settings that are enabled by a
-            // link.
+            // Of the available settings, Debian's servers read only those that a link enables.
             String name = path.toString();
-            if (name.endsWith("-available") || !isLocal(name) || (!isNear && isIn(covered, name))) {
+            if (name.endsWith("-available")
+                    || !isLocal(name)
+                    || (!isNear && isInAny(name, covered))) {
                 continue;
             }
             if (!isReadable(tree.leadingTo(name))) {
@@ -385,7 +367,7 @@ public final class FileSurvey {
     }
 
     public Result result() throws IOException {
-        files.removeIf(file -> isIn(covered, file) || isIn(ignored, file));
+        files.removeIf(file -> isInAny(file, covered) || isInAny(file, ignored));
         Map<String, Packages.Owner> owners = Packages.owners(files);
         var custom = new ArrayList<String>();
         var packages = new TreeSet<String>();
@@ -393,12 +375,9 @@ public final class FileSurvey {
         for (String file : files) {
             Packages.Owner owner = owners.get(file);
             if (owner == null || owner.edited()) {
-                // One difference is enough to replicate a directory, but files are copied one by
-                // one.
-                int count =
-                        StandbyDifferences.directoryFor(file, covered)
-                                .map(each -> counts.merge(each, 1, Integer::sum))
-                                .orElse(0);
+                // One difference gets a directory replicated, but files are copied one by one.
+                Optional<String> tree = StandbyDifferences.directoryFor(file, covered);
+                int count = tree.map(each -> counts.merge(each, 1, Integer::sum)).orElse(0);
                 if ((count <= MAX_COMPARED_PER_LOCATION || named.contains(file))
                         && UsedFiles.isCompared(file)) {
                     custom.add(file);
@@ -408,22 +387,17 @@ public final class FileSurvey {
                 packages.add(owner.name());
             }
         }
-        var isCustom = Set.copyOf(custom);
-        var withheld = new TreeSet<String>();
-        custom.stream().filter(each -> !accepted.contains(each)).forEach(withheld::add);
+        var withheld = new TreeSet<>(custom);
+        withheld.removeAll(accepted);
         closedDirectories.stream()
-                .filter(each -> !isIn(covered, each) && !directories.contains(each))
+                .filter(each -> !isInAny(each, covered) && !directories.contains(each))
                 .forEach(withheld::add);
+        var own = new HashSet<>(custom);
+        own.addAll(declared);
         return new Result(
                 Stream.concat(custom.stream(), packages.stream()).toList(),
                 custom,
-                files.stream()
-                        .filter(
-                                each ->
-                                        accepted.contains(each)
-                                                && (isCustom.contains(each)
-                                                        || declared.contains(each)))
-                        .toList(),
+                files.stream().filter(accepted::contains).filter(own::contains).toList(),
                 directoryOwners,
                 withheld);
     }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.replication.coverage.Coverage;
 import safekit.core.replication.coverage.WrittenFile;
@@ -40,21 +41,20 @@ final class Findings {
         }
         try {
             Stored content = Json.read(Stored.class, Files.readString(file));
-            List<WrittenFile> files = content == null ? null : content.files();
-            if (files == null
-                    || files.stream()
-                            .anyMatch(
-                                    each ->
-                                            each == null
-                                                    || each.path() == null
-                                                    || each.program() == null)) {
+            if (content == null
+                    || content.files() == null
+                    || !content.files().stream().allMatch(Findings::isComplete)) {
                 throw new IOException("it is incomplete");
             }
-            return files;
+            return content.files();
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "{0} is ignored: {1}", file, e.getMessage());
             return List.of();
         }
+    }
+
+    private static boolean isComplete(@Nullable WrittenFile file) {
+        return file != null && file.path() != null && file.program() != null;
     }
 
     /** Takes the result of a scan. A file counts only if it still has content at the next scan. */

@@ -22,18 +22,19 @@ import safekit.core.diagnostics.health.Fact;
 import safekit.core.replication.coverage.DataFiles;
 import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.concurrent.Deadline;
+import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 
 /** The places on this node's disks in which some application may keep files, whichever it is. */
-public final class NodeFiles {
+public record NodeFiles(MountTable mounts) {
     private static final int MAX_PLACES = 20_000;
     private static final int MAX_ENTRIES_PER_PLACE = 50_000;
     private static final int MAX_WATCHED = 6000;
     private static final int MAX_WATCHED_PER_PLACE = 1000;
     private static final int SAMPLES = 5;
     private static final Duration BUDGET = Duration.ofSeconds(20);
-
-    private NodeFiles() {}
+    private static final Set<String> DISK_FILE_SYSTEMS =
+            Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs");
 
     /**
      * What this node has and the other one lacks, although nothing shows that the application uses
@@ -43,34 +44,43 @@ public final class NodeFiles {
      */
     public record LeftBehind(List<Fact.LeftBehind> places, int unexamined) {}
 
+    public NodeFiles() throws IOException {
+        this(MountTable.read());
+    }
+
+    /** A network file system is the same on both nodes. It may hang, so it is not touched. */
+    public boolean isOnDisk(String path) {
+        Mount mount = mounts.containing(Path.of(path));
+        return mount != null && DISK_FILE_SYSTEMS.contains(mount.type());
+    }
+
+    /** This leaves out images and write protections, which a switchover must be able to unmount. */
+    List<Mount> writableDisks() {
+        return mounts.mounts().stream()
+                .filter(mount -> DISK_FILE_SYSTEMS.contains(mount.type()))
+                .filter(mount -> mount.options().contains("rw") && !mounts.showsImage(mount))
+                .filter(mount -> mount.equals(mounts.top(Path.of(mount.point()))))
+                .toList();
+    }
+
     /**
      * The highest directories that can belong to one application, and the files beside them.
      *
      * @param excluded trees that are neither a place nor a part of one
      */
-    public static List<String> places(List<String> excluded) throws IOException {
-        MountTable mounts = MountTable.read();
+    public List<String> places(List<String> excluded) throws IOException {
         var places = new ArrayList<String>();
-        var shared = new ArrayDeque<>(List.of(Path.of("/")));
+        var shared = new ArrayDeque<>(List.of("/"));
         while (!shared.isEmpty() && places.size() < MAX_PLACES) {
-            for (Path path : entries(shared.remove(), MAX_PLACES)) {
-                String name = path.toString();
-                String inside = name + "/file";
-                // A network file system may hang, so it is recognized without touching it.
-                if (!CoverageMonitor.isDisk(mounts.containing(path))
-                        || excluded.stream().anyMatch(each -> Paths.contains(each, name))) {
+            for (String path : entries(shared.remove(), MAX_PLACES)) {
+                String inside = path + "/file";
+                if (Paths.isInAny(path, excluded)) {
                     continue;
                 }
-                if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-                    if (isCompared(path)) {
-                        places.add(name);
-                    }
-                } else if (UsedFiles.isCompared(inside)) {
-                    if (DataFiles.location(inside, excluded).equals(name)) {
-                        places.add(name);
-                    } else {
-                        shared.add(path);
-                    }
+                if (isDirectory(path) && UsedFiles.isCompared(inside)) {
+                    (DataFiles.location(inside, excluded).equals(path) ? places : shared).add(path);
+                } else if (isCompared(path)) {
+                    places.add(path);
                 }
             }
         }
@@ -78,13 +88,11 @@ public final class NodeFiles {
     }
 
     /** Breadth first, so that the limit cuts off the least telling files. */
-    private static List<Path> walk(String place, int limit, MountTable mounts) throws IOException {
-        var found = new ArrayList<>(List.of(Path.of(place)));
+    private List<String> walk(String place, int limit) throws IOException {
+        var found = new ArrayList<>(List.of(place));
         for (int at = 0; at < found.size() && found.size() < limit; at++) {
-            if (Files.isDirectory(found.get(at), LinkOption.NOFOLLOW_LINKS)) {
-                entries(found.get(at), limit - found.size()).stream()
-                        .filter(each -> CoverageMonitor.isDisk(mounts.containing(each)))
-                        .forEach(found::add);
+            if (isDirectory(found.get(at))) {
+                found.addAll(entries(found.get(at), limit - found.size()));
             }
         }
         return found;
@@ -94,11 +102,9 @@ public final class NodeFiles {
      * The directories and files in which a read can show that the application needs something. Of
      * the packaged programs, those are only the ones that the peer lacks.
      */
-    static List<Path> toWatch(List<String> excluded, List<String> lackingPackages)
-            throws IOException {
-        MountTable mounts = MountTable.read();
+    List<String> toWatch(List<String> excluded, List<String> lackingPackages) throws IOException {
         Map<String, Set<String>> layout = Packages.layout();
-        var watched = new ArrayList<Path>();
+        var watched = new ArrayList<String>();
         for (String place : places(excluded)) {
             Set<String> shippers =
                     place.matches("/(etc|var|opt|srv)/.*")
@@ -110,12 +116,8 @@ public final class NodeFiles {
                 isWanted &= !Packages.isBaseSystem(each);
             }
             if (isWanted && watched.size() < MAX_WATCHED) {
-                walk(place, MAX_WATCHED_PER_PLACE, mounts).stream()
-                        .filter(
-                                each ->
-                                        each.toString().equals(place)
-                                                || Files.isDirectory(
-                                                        each, LinkOption.NOFOLLOW_LINKS))
+                walk(place, MAX_WATCHED_PER_PLACE).stream()
+                        .filter(each -> each.equals(place) || isDirectory(each))
                         .forEach(watched::add);
             }
         }
@@ -127,9 +129,8 @@ public final class NodeFiles {
      *
      * @param excluded what is replicated, synced, declared local or reported elsewhere
      */
-    public static LeftBehind leftBehind(StandbyFiles standby, String peer, List<String> excluded)
+    public LeftBehind leftBehind(StandbyFiles standby, String peer, List<String> excluded)
             throws IOException {
-        MountTable mounts = MountTable.read();
         Map<String, Set<String>> layout = Packages.layout();
         var places = new ArrayDeque<>(places(excluded));
         // Below /var and /opt, a package's directory can hold data too.
@@ -137,14 +138,10 @@ public final class NodeFiles {
         var bySample = new HashMap<String, Fact.LeftBehind>();
         for (Deadline end = Deadline.after(BUDGET); !places.isEmpty() && !end.hasPassed(); ) {
             String place = places.remove();
-            List<Path> all = walk(place, MAX_ENTRIES_PER_PLACE, mounts);
-            List<File> files =
-                    all.stream().filter(NodeFiles::isCompared).map(Path::toFile).toList();
-            var found =
-                    new Fact.LeftBehind(
-                            place,
-                            files.stream().mapToLong(File::length).sum(),
-                            all.size() < MAX_ENTRIES_PER_PLACE);
+            List<String> all = walk(place, MAX_ENTRIES_PER_PLACE);
+            List<File> files = all.stream().filter(NodeFiles::isCompared).map(File::new).toList();
+            long bytes = files.stream().mapToLong(File::length).sum();
+            var found = new Fact.LeftBehind(place, bytes, all.size() < MAX_ENTRIES_PER_PLACE);
             files.stream()
                     .map(each -> Map.entry(each.getPath(), -each.lastModified()))
                     .sorted(Map.Entry.comparingByValue())
@@ -161,22 +158,23 @@ public final class NodeFiles {
                 places.size());
     }
 
-    /** The paths on local disks. A network file system is the same on both nodes, and may hang. */
-    public static List<String> onDisks(List<String> paths) throws IOException {
-        MountTable mounts = MountTable.read();
-        return paths.stream()
-                .filter(each -> CoverageMonitor.isDisk(mounts.containing(Path.of(each))))
-                .toList();
+    /** The paths on local disks that a command or a script names. */
+    public List<String> namedIn(List<String> lines) {
+        return UsedFiles.pathsIn(String.join("\n", lines)).stream().filter(this::isOnDisk).toList();
     }
 
-    private static boolean isCompared(Path file) {
-        return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-                && UsedFiles.isCompared(file.toString());
+    public static boolean isDirectory(String path) {
+        return Files.isDirectory(Path.of(path), LinkOption.NOFOLLOW_LINKS);
     }
 
-    private static List<Path> entries(Path directory, int limit) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.limit(limit).sorted().toList();
+    private static boolean isCompared(String file) {
+        return Files.isRegularFile(Path.of(file), LinkOption.NOFOLLOW_LINKS)
+                && UsedFiles.isCompared(file);
+    }
+
+    private List<String> entries(String directory, int limit) throws IOException {
+        try (Stream<Path> all = Files.list(Path.of(directory))) {
+            return all.limit(limit).map(Path::toString).sorted().filter(this::isOnDisk).toList();
         } catch (FileSystemException removedMeanwhile) {
             return List.of();
         }

@@ -16,10 +16,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 import safekit.linux.file.PinnedPath;
@@ -40,6 +39,7 @@ public final class Packages {
     private static final int MAX_SETTINGS_BYTES = 4 << 20;
     private static final Pattern SETTING =
             Pattern.compile(" (/.*?) (\\S+)( obsolete| remove-on-upgrade)*");
+    private static final Pattern MERGED = Pattern.compile("/(lib|s?bin/)");
     private static final Pattern LAYOUT =
             Pattern.compile("/etc/.*|.*\\.service|(/usr/lib|/usr/share|/var/[^/]+|/[^/]+)?/[^/]+");
 
@@ -136,13 +136,8 @@ public final class Packages {
                     String[] fields = line.split("\t", -1);
                     Matcher setting = SETTING.matcher(line);
                     if (fields.length == 4 && !fields[0].contains(" ")) {
-                        all.add(
-                                new Installed(
-                                        fields[0],
-                                        fields[1],
-                                        fields[2],
-                                        fields[3],
-                                        new TreeMap<>()));
+                        var files = new TreeMap<String, String>();
+                        all.add(new Installed(fields[0], fields[1], fields[2], fields[3], files));
                     } else if (isDpkg && setting.matches()) {
                         all.getLast().settings().put(setting.group(1), setting.group(2));
                     } else if (line.startsWith("c")) {
@@ -150,10 +145,9 @@ public final class Packages {
                     }
                 });
         all.removeIf(each -> each.state().matches("not-installed|config-files"));
-        return all.stream()
-                .collect(
-                        Collectors.toMap(
-                                Installed::name, each -> each, (one, _) -> one, TreeMap::new));
+        var byName = new TreeMap<String, Installed>();
+        all.forEach(each -> byName.putIfAbsent(each.name(), each));
+        return byName;
     }
 
     /** Whether every machine has it, so that using it says nothing about an application. */
@@ -178,11 +172,9 @@ public final class Packages {
         }
         Set<String> owners = files.isEmpty() ? Set.of() : NAMES.get(files, () -> lookUp(files));
         String family = family(service).isEmpty() ? service : family(service);
+        Predicate<String> isRelative = name -> (name + "-").startsWith(family + "-");
         return installed().values().stream()
-                .filter(
-                        each ->
-                                owners.contains(each.name())
-                                        || (each.name() + "-").startsWith(family + "-"))
+                .filter(each -> owners.contains(each.name()) || isRelative.test(each.name()))
                 .toList();
     }
 
@@ -219,31 +211,26 @@ public final class Packages {
 
     /** The packages that list each unit, each path in /etc, and the directories near the top. */
     public static Map<String, Set<String>> layout() throws IOException {
-        return SHIPPERS.get(
-                "",
-                () -> {
-                    var shippers = new TreeMap<String, Set<String>>();
-                    eachFile(
-                            (name, path, _) -> {
-                                if (LAYOUT.matcher(path).matches()) {
-                                    shippers.computeIfAbsent(path, _ -> new HashSet<>()).add(name);
-                                }
-                            });
-                    return shippers;
-                });
+        return SHIPPERS.get("", Packages::readLayout);
+    }
+
+    private static Map<String, Set<String>> readLayout() throws IOException {
+        var shippers = new TreeMap<String, Set<String>>();
+        eachFile(
+                LAYOUT.asMatchPredicate(),
+                (name, path, _) -> shippers.computeIfAbsent(path, _ -> new HashSet<>()).add(name));
+        return shippers;
     }
 
     /** The owners of those paths that have one. */
     public static Map<String, Owner> owners(Set<String> paths) throws IOException {
         var owners = new HashMap<String, Owner>();
         eachFile(
+                paths::contains,
                 (name, path, latest) -> {
-                    if (paths.contains(path)) {
-                        boolean isNewer = new File(path).lastModified() > latest;
-                        owners.put(
-                                path,
-                                new Owner(name, isNewer && !Files.isSymbolicLink(Path.of(path))));
-                    }
+                    boolean isNewer = new File(path).lastModified() > latest;
+                    boolean isLink = Files.isSymbolicLink(Path.of(path));
+                    owners.put(path, new Owner(name, isNewer && !isLink));
                 });
         // The edit of a conffile outlasts upgrades, and so may be older than its package.
         for (Installed each : installed().values()) {
@@ -275,17 +262,17 @@ public final class Packages {
         void visit(String name, String path, long latest);
     }
 
-    private static void eachFile(Visitor visitor) throws IOException {
+    private static void eachFile(Predicate<String> wanted, Visitor visitor) throws IOException {
         // With a merged /usr, a package may list /usr/lib as /lib.
         boolean isMerged = Files.isSymbolicLink(Path.of("/lib"));
-        UnaryOperator<String> real =
-                path ->
-                        isMerged
-                                        && (path.startsWith("/lib")
-                                                || path.startsWith("/bin/")
-                                                || path.startsWith("/sbin/"))
-                                ? "/usr" + path
-                                : path;
+        Visitor listed =
+                (name, path, latest) -> {
+                    String real =
+                            isMerged && MERGED.matcher(path).lookingAt() ? "/usr" + path : path;
+                    if (wanted.test(real)) {
+                        visitor.visit(name, real, latest);
+                    }
+                };
         if (Files.notExists(DPKG)) {
             query(
                     List.of(),
@@ -293,17 +280,14 @@ public final class Packages {
                     line -> {
                         String[] fields = line.split(" ", 3);
                         if (fields.length == 3 && fields[1].matches("\\d+")) {
-                            visitor.visit(
-                                    fields[0],
-                                    real.apply(fields[2]),
-                                    Long.parseLong(fields[1]) * 1000);
+                            listed.visit(fields[0], fields[2], Long.parseLong(fields[1]) * 1000);
                         }
                     });
         }
         for (Path list : OptionalFiles.list(DPKG.resolveSibling("info"), "*.list")) {
             String name = String.valueOf(list.getFileName()).replaceFirst("(:\\w+)?\\.list$", "");
             long installed = list.toFile().lastModified();
-            eachLine(list, path -> visitor.visit(name, real.apply(path), installed));
+            eachLine(list, path -> listed.visit(name, path, installed));
         }
     }
 
@@ -317,15 +301,9 @@ public final class Packages {
         List<String> arguments = Files.exists(DPKG) ? dpkg : rpm;
         Path output = Files.createTempFile("safekit-packages", "");
         try {
-            Program.Result result =
-                    Program.of(
-                                    "sh",
-                                    "-c",
-                                    "LC_ALL=C exec \"$@\" >\"$0\"",
-                                    output.toString(),
-                                    program)
-                            .arguments(arguments)
-                            .run(TIMEOUT);
+            Program redirected =
+                    Program.of("sh", "-c", "LC_ALL=C exec \"$@\" >\"$0\"", "" + output, program);
+            Program.Result result = redirected.arguments(arguments).run(TIMEOUT);
             if (result.killed()
                     || (!result.succeeded() && !arguments.getFirst().matches("-S|-qf"))) {
                 throw new IOException(program + " failed: " + result.errors().strip());

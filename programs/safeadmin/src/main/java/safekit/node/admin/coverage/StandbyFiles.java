@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.ServiceOperations;
 import safekit.api.config.FileDigests;
+import safekit.core.config.module.ModuleConfig;
 import safekit.core.protocol.local.Refusal;
 import safekit.linux.file.FileTree;
 import safekit.linux.file.PinnedPath;
@@ -43,7 +43,16 @@ public record StandbyFiles(DaemonContext context) {
         for (String module : context.modules().configured()) {
             paths.addAll(FreedDirectories.of(context.modules().readable(module)));
         }
+        return realPaths(paths);
+    }
+
+    static List<String> realPaths(List<?> paths) {
         return paths.stream().map(each -> Findings.realPath(each.toString())).toList();
+    }
+
+    /** An application that brings its own files along uses none of the node's. */
+    static boolean appliesTo(ModuleConfig config) {
+        return !config.directories().isEmpty() && !config.isSelfContained();
     }
 
     /**
@@ -56,22 +65,13 @@ public record StandbyFiles(DaemonContext context) {
         for (List<String> part :
                 items.stream().gather(Gatherers.windowFixed(FILES_PER_REQUEST)).toList()) {
             List<String> own = digests(part);
-            List<String> theirs =
-                    context.client()
-                            .ask(
-                                    peer,
-                                    ServiceOperations.DIGESTS
-                                            .arguments()
-                                            .with(ServiceOperations.FILES, part),
-                                    TIMEOUT)
-                            .digests();
-            IntStream.range(0, part.size())
-                    .filter(
-                            at ->
-                                    !own.get(at).equals(ABSENT)
-                                            && !own.get(at).equals(theirs.get(at)))
-                    .mapToObj(part::get)
-                    .forEach(found::add);
+            var request = ServiceOperations.DIGESTS.arguments().with(ServiceOperations.FILES, part);
+            List<String> theirs = context.client().ask(peer, request, TIMEOUT).digests();
+            for (int at = 0; at < part.size(); at++) {
+                if (!own.get(at).equals(ABSENT) && !own.get(at).equals(theirs.get(at))) {
+                    found.add(part.get(at));
+                }
+            }
         }
         return found;
     }

@@ -44,9 +44,7 @@ public record FileTransfer(DaemonContext context) {
                     .because("it is behind a link that another account than root can change")
                     .advise("if you mean %s, name that path", real);
         }
-        if (UsedFiles.belongsToNode(real)
-                || StandbyFiles.covered(context).stream()
-                        .anyMatch(each -> Paths.contains(each, real))) {
+        if (UsedFiles.belongsToNode(real) || Paths.isInAny(real, StandbyFiles.covered(context))) {
             throw CommandFailed.invalid(real + " cannot be copied")
                     .because(
                             UsedFiles.belongsToNode(real)
@@ -123,5 +121,11 @@ public record FileTransfer(DaemonContext context) {
                         .with(ServiceOperations.CHOSEN, files)
                         .with(ServiceOperations.CLAIMS, claims);
         return context.client().runIfKnown(node, request, TIMEOUT);
+    }
+
+    /** Lets that node update its copies now. Returns false if its release has no synced files. */
+    boolean sync(String node, String module) throws IOException, CommandFailed {
+        return context.client()
+                .runIfKnown(node, ServiceOperations.SYNC_FILES.forModule(module), TIMEOUT);
     }
 }

@@ -69,10 +69,10 @@ public final class FilesFeature implements Feature {
                 .map(Path::of);
     }
 
-    /** The paths of a module's synced files. */
-    public Set<String> pathsOf(String module) throws IOException {
+    /** The paths of a module's synced files; none if the peer's release does not install them. */
+    public Set<String> pathsOf(String module, String peer) throws IOException, CommandFailed {
         Path store = storeOf(module).orElse(null);
-        return store == null
+        return store == null || !transfer.sync(peer, module)
                 ? Set.of()
                 : new FileStore(store, new CopyScript(context.home())).versions().keySet();
     }

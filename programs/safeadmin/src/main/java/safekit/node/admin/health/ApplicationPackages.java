@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import safekit.core.config.module.ModuleConfig;
-import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.config.module.application.ScriptReader;
 import safekit.core.config.module.application.User;
@@ -35,10 +34,14 @@ public final class ApplicationPackages {
 
     /** The installed packages of the application's services. */
     public List<Fact.InstalledPackage> installed(ModuleConfig config) throws IOException {
-        return !Systemctl.SYSTEM.isBooted()
-                ? List.of()
-                : new ServiceFacts(config, services(config))
-                        .packages().stream().map(Fact.InstalledPackage.class::cast).toList();
+        return packages(config, services(config));
+    }
+
+    private static List<Fact.InstalledPackage> packages(ModuleConfig config, List<String> services)
+            throws IOException {
+        return Systemctl.SYSTEM.isBooted()
+                ? new ServiceFacts(config, services).packages()
+                : List.of();
     }
 
     /** The application's packages that are not completely installed, with their states. */
@@ -75,41 +78,30 @@ public final class ApplicationPackages {
         return facts;
     }
 
-    /**
-     * The packages of the services that are not in SERVICES. Several of them may share a package.
-     */
+    /** The packages of the services that are not in SERVICES. Several may share a package. */
     List<Fact> ofUnmanagedServices(ModuleConfig config) throws IOException {
-        if (!Systemctl.SYSTEM.isBooted()) {
-            return List.of();
-        }
         var services = new ArrayList<>(services(config));
         services.removeAll(ModuleServices.managed(config.user()));
         var byName = new TreeMap<String, Fact>();
-        for (Fact each : new ServiceFacts(config, services).packages()) {
-            byName.putIfAbsent(((Fact.InstalledPackage) each).name(), each);
-        }
+        packages(config, services).forEach(each -> byName.putIfAbsent(each.name(), each));
         return List.copyOf(byName.values());
     }
 
     private static Predicate<String> matcher(ModuleConfig config) throws IOException {
         List<String> services = services(config);
         var names = new HashSet<String>();
-        for (Fact each : new ServiceFacts(config, services).packages()) {
-            names.add(((Fact.InstalledPackage) each).name());
+        new ServiceFacts(config, services).packages().forEach(each -> names.add(each.name()));
+        if (config.isSelfContained()) {
+            return names::contains; // Its programs do not come from the node's packages.
         }
-        // The programs of a self-contained application do not come from the node's packages.
-        Errd errd = config.isSelfContained() ? null : config.errd();
-        for (MonitoredProcess each : (errd == null ? Errd.NOTHING : errd).processes()) {
+        for (MonitoredProcess each : config.processes()) {
             if (!each.service() && each.atMost() != 0) {
                 Packages.of(each.name(), List.of(Packages.ANY_BIN + each.name()))
                         .forEach(found -> names.add(found.name()));
             }
         }
         // A package that is not installed yet can be recognized only by its name.
-        List<String> families =
-                config.isSelfContained()
-                        ? List.of()
-                        : services.stream().map(Packages::family).toList();
+        List<String> families = services.stream().map(Packages::family).toList();
         return name -> names.contains(name) || families.contains(Packages.family(name));
     }
 

@@ -1,5 +1,7 @@
 package safekit.node.admin.health;
 
+import static java.lang.System.Logger.Level.WARNING;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,23 +145,16 @@ public final class BypassMonitor implements ProblemBoard.Source {
 
     /** Writes to the module's log on another thread, because the log's disk may hang. */
     private void log(String self, Problem problem) {
-        Arguments<?> arguments =
-                MonitoringOperations.PRINTE
-                        .forModule(problem.module())
-                        .with(
-                                MonitoringOperations.MESSAGE,
-                                problem.what() + ". " + problem.cause());
-
+        Arguments<?> request = MonitoringOperations.PRINTE.forModule(problem.module());
+        String message = problem.what() + ". " + problem.cause();
+        Arguments<?> arguments = request.with(MonitoringOperations.MESSAGE, message);
         Threads.start(
                 "log a bypass",
                 () -> {
                     try {
                         String _ = context.client().run(self, arguments, LOG_TIMEOUT);
                     } catch (IOException | CommandFailed failed) {
-                        LOG.log(
-                                System.Logger.Level.WARNING,
-                                "cannot write to the module log: " + problem.what(),
-                                failed);
+                        LOG.log(WARNING, "cannot write to the module log: " + message, failed);
                     }
                 });
     }

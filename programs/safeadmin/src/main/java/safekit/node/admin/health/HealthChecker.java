@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
 import safekit.api.Arguments;
@@ -45,6 +46,8 @@ public record HealthChecker(DaemonContext context) {
     private static final Duration FIRST_ROUND = Duration.ofSeconds(6);
     private static final Duration SECOND_ROUND = Duration.ofMillis(2500);
     private static final Duration WHOLE_CHECK = Duration.ofSeconds(9);
+    private static final Set<ProblemCode> REDUNDANCY =
+            Set.of(ProblemCode.NO_STANDBY, ProblemCode.SINGLE_NETWORK, ProblemCode.NO_PROTECTION);
 
     /** Runs all checks of these modules. */
     public HealthReport report(List<String> names, Language language)
@@ -74,20 +77,10 @@ public record HealthChecker(DaemonContext context) {
             return check(module, true);
         }
         ModuleHealth health = check(module, false);
-        var redundancy =
-                List.of(
-                        ProblemCode.NO_STANDBY,
-                        ProblemCode.SINGLE_NETWORK,
-                        ProblemCode.NO_PROTECTION);
-        return new ModuleHealth(
-                module,
-                health.nodes(),
-                health.results().stream()
-                        .filter(
-                                each ->
-                                        each.problem() == null
-                                                || !redundancy.contains(each.problem().code()))
-                        .toList());
+        var results = new ArrayList<>(health.results());
+        results.removeIf(
+                each -> each.problem() != null && REDUNDANCY.contains(each.problem().code()));
+        return new ModuleHealth(module, health.nodes(), results);
     }
 
     /**
@@ -113,11 +106,7 @@ public record HealthChecker(DaemonContext context) {
             var other = new Fact.NoAnswer(Fact.Cause.NOT_CONFIGURED, "");
             nodes.removeIf(node -> node.facts().contains(other));
         }
-        Arguments<HealthFacts> second =
-                MonitoringOperations.HEALTHCHECK_ACCOUNTS
-                        .arguments()
-                        .with(MonitoringOperations.USERS, keys(nodes, Fact.Kind.USER))
-                        .with(MonitoringOperations.GROUPS, keys(nodes, Fact.Kind.GROUP));
+        Arguments<HealthFacts> second = accountQuery(nodes);
         List<String> answered =
                 nodes.stream().filter(NodeFacts::answered).map(NodeFacts::node).toList();
         Map<String, List<Fact>> accounts = round(answered, second, SECOND_ROUND);
@@ -128,6 +117,14 @@ public record HealthChecker(DaemonContext context) {
                 CheckedModule.of(
                         module, config, context.cluster().required().config(), checked, userconfig),
                 nodes);
+    }
+
+    /** Asks for the accounts with the names and ids that any of these nodes has reported. */
+    static Arguments<HealthFacts> accountQuery(List<NodeFacts> nodes) {
+        return MonitoringOperations.HEALTHCHECK_ACCOUNTS
+                .arguments()
+                .with(MonitoringOperations.USERS, keys(nodes, Fact.Kind.USER))
+                .with(MonitoringOperations.GROUPS, keys(nodes, Fact.Kind.GROUP));
     }
 
     /** The names and ids of all accounts of this kind that any node has reported. */
@@ -174,13 +171,14 @@ public record HealthChecker(DaemonContext context) {
             return noAnswer(node, cause(node, failed), failed.sentence());
         }
         long half = Math.abs(System.currentTimeMillis() - sent) / 2;
-        return HealthFacts.parse(output).stream()
-                .map(
-                        fact ->
-                                fact instanceof Fact.Clock clock
-                                        ? new Fact.Clock(clock.millis() - sent - half, half)
-                                        : fact)
-                .toList();
+        var facts = new ArrayList<Fact>();
+        for (Fact each : HealthFacts.parse(output)) {
+            facts.add(
+                    each instanceof Fact.Clock at
+                            ? new Fact.Clock(at.millis() - sent - half, half)
+                            : each);
+        }
+        return facts;
     }
 
     private Fact.Cause cause(String node, CommandFailed failed) {

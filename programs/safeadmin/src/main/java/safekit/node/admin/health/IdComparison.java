@@ -5,9 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 import safekit.api.CommandFailed;
-import safekit.api.catalog.MonitoringOperations;
 import safekit.api.monitoring.HealthFacts;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
@@ -36,14 +34,11 @@ public record IdComparison(DaemonContext context) {
     }
 
     public static List<String> serviceUsers(ModuleConfig config) throws IOException {
-        return new ServiceFacts(config, ModuleServices.managed(config.user()))
-                .units(true).stream()
-                        .flatMap(
-                                fact ->
-                                        fact instanceof Fact.Account account
-                                                        && account.kind() == Fact.Kind.USER
-                                                ? Stream.of(account.name())
-                                                : Stream.empty())
+        var services = new ServiceFacts(config, ModuleServices.managed(config.user()));
+        return new NodeFacts("", services.units(true))
+                .all(Fact.Account.class).stream()
+                        .filter(account -> account.kind() == Fact.Kind.USER)
+                        .map(Fact.Account::name)
                         .toList();
     }
 
@@ -59,12 +54,8 @@ public record IdComparison(DaemonContext context) {
             facts.addAll(OwnerSample.of(each));
         }
         var own = new NodeFacts(context.cluster().required().ownNode(), facts);
-        var lookUp =
-                MonitoringOperations.HEALTHCHECK_ACCOUNTS
-                        .arguments()
-                        .with(MonitoringOperations.USERS, keys(own, Fact.Kind.USER))
-                        .with(MonitoringOperations.GROUPS, keys(own, Fact.Kind.GROUP));
-        String answer = context.client().run(peer, lookUp, TIMEOUT);
+        String answer =
+                context.client().run(peer, HealthChecker.accountQuery(List.of(own)), TIMEOUT);
         var other = new NodeFacts(peer, HealthFacts.parse(answer));
         List<Fact.Gap> gaps = other.all(Fact.Gap.class);
         if (!gaps.isEmpty()) {

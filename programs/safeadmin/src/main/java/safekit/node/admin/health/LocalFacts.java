@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
@@ -16,7 +15,6 @@ import safekit.api.CommandFailed;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.ModuleConfig;
-import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.network.HeartbeatConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
@@ -122,24 +120,23 @@ public final class LocalFacts {
             topics.put(Topic.SELINUX, () -> SelinuxFacts.of(applied, module, config));
         }
         if (full) {
-            topics.put(
-                    Topic.CONFIGURATION,
-                    () ->
-                            Stream.concat(
-                                            services.configuration().stream(),
-                                            AppArmorFacts.of(config).stream())
-                                    .toList());
+            topics.put(Topic.CONFIGURATION, () -> configuration(config, services));
             topics.put(Topic.NETWORK, () -> network(applied, module, config, state));
         }
         return topics;
+    }
+
+    private static List<Fact> configuration(ModuleConfig config, ServiceFacts services)
+            throws IOException {
+        return Stream.concat(services.configuration().stream(), AppArmorFacts.of(config).stream())
+                .toList();
     }
 
     private List<Fact> packages(ModuleConfig config, ServiceFacts services, boolean full)
             throws IOException {
         var facts = new ArrayList<>(application.broken(config));
         facts.addAll(services.packages());
-        Errd errd = Objects.requireNonNullElse(config.errd(), Errd.NOTHING);
-        if (errd.processes().stream().anyMatch(each -> each.name().startsWith("postgres"))) {
+        if (config.processes().stream().anyMatch(each -> each.name().startsWith("postgres"))) {
             // Without the distribution's revision, which does not change how text is sorted.
             String version = SystemQuery.output(1, List.of("getconf"), List.of("GNU_LIBC_VERSION"));
             facts.add(

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.status.Condition;
@@ -35,16 +36,12 @@ public record ModuleProbe(ModuleCalls calls, ModuleConditions conditions, Module
 
     /** The module's open problems that affect its application or its data. */
     List<Problem> seriousProblems(String module) {
-        return conditions.problems(settings.publisher().conditions()).stream()
-                .filter(each -> each.module().equals(module))
-                .filter(each -> each.impact().isImmediate())
-                .toList();
+        return problems(module).filter(each -> each.impact().isImmediate()).toList();
     }
 
     /** Whether the module's application fails on this node, or has stopped the module. */
     boolean applicationFails(String module) {
-        return conditions.problems(settings.publisher().conditions()).stream()
-                .anyMatch(each -> each.module().equals(module) && FullVolumes.canCause(each));
+        return problems(module).anyMatch(FullVolumes::canCause);
     }
 
     /** The open problems that endanger the data later. */
@@ -57,9 +54,12 @@ public record ModuleProbe(ModuleCalls calls, ModuleConditions conditions, Module
                         ProblemCode.STANDBY_DIFFERS,
                         ProblemCode.FILE_NOT_SYNCED,
                         ProblemCode.STANDBY_LACKS_PACKAGES);
+        return problems(module).filter(each -> codes.contains(each.code())).toList();
+    }
+
+    private Stream<Problem> problems(String module) {
         return conditions.problems(settings.publisher().conditions()).stream()
-                .filter(each -> each.module().equals(module) && codes.contains(each.code()))
-                .toList();
+                .filter(each -> each.module().equals(module));
     }
 
     boolean survivesReboot(ModuleHome module) throws IOException {

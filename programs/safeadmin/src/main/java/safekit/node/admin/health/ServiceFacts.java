@@ -37,12 +37,8 @@ final class ServiceFacts {
     private final List<String> names;
     private @Nullable List<Service> resolved;
 
-    /**
-     * @param name as it is written in the module's configuration
-     */
-    private record Service(String name, List<Unit> units) {}
-
-    private record Unit(SystemdUnit unit, boolean worker, Declarations declared) {
+    /** Its name is written as in the module's configuration. */
+    private record Service(String name, List<SystemdUnit> workers, Declarations declared) {
         List<String> find(String properties, Pattern pattern) {
             return declared.values(properties)
                     .flatMap(line -> pattern.matcher(line).results())
@@ -50,27 +46,33 @@ final class ServiceFacts {
                     .toList();
         }
 
-        String user() {
-            return declared.words("DynamicUser").anyMatch("yes"::equals)
-                    ? ""
-                    : declared.values("User").findFirst().orElse("");
+        Fact toFact(SystemdUnit unit, boolean mayBeEnabled) {
+            return new Fact.Unit(
+                    name,
+                    unit.id(),
+                    workers.stream().anyMatch(each -> each.id().equals(unit.id())),
+                    unit.property("LoadState"),
+                    !mayBeEnabled && unit.unitFileState().equals("enabled"),
+                    unit.property("SubState").equals("running"),
+                    user(unit));
         }
 
-        Fact toFact(String service, boolean mayBeEnabled) {
-            return new Fact.Unit(
-                    service,
-                    unit.id(),
-                    worker,
-                    unit.properties().getOrDefault("LoadState", ""),
-                    !mayBeEnabled && unit.unitFileState().equals("enabled"),
-                    unit.properties().getOrDefault("SubState", "").equals("running"),
-                    user());
+        List<Packages.Installed> packages() throws IOException {
+            var files = new TreeSet<>(find("ExecStart", PROGRAM));
+            declared.values("FragmentPath").forEach(files::add);
+            // Wrappers such as postgresql.service run /bin/true, which says nothing about them.
+            files.removeIf(file -> file.endsWith("/bin/true"));
+            return Packages.of(name, List.copyOf(files));
         }
     }
 
     ServiceFacts(ModuleConfig config, List<String> names) {
         this.config = config;
         this.names = names;
+    }
+
+    private static String user(SystemdUnit unit) {
+        return unit.property("DynamicUser").equals("yes") ? "" : unit.property("User");
     }
 
     /**
@@ -82,18 +84,16 @@ final class ServiceFacts {
         var facts = new ArrayList<Fact>();
         var users = new TreeSet<String>();
         for (Service service : services()) {
-            for (Unit unit : service.units()) {
-                facts.add(unit.toFact(service.name(), mayBeEnabled));
-                users.add(unit.user());
-                for (Pattern kind : List.of(PROGRAM, FILE_IN_ETC)) {
-                    for (String file : unit.find("ExecStart", kind)) {
-                        // The first resync brings a replicated file.
-                        if (config.directories().stream()
-                                .noneMatch(each -> Path.of(file).startsWith(each.directory()))) {
-                            facts.add(
-                                    new Fact.StartFile(
-                                            service.name(), file, Files.exists(Path.of(file))));
-                        }
+            for (SystemdUnit unit : service.declared().units()) {
+                facts.add(service.toFact(unit, mayBeEnabled));
+                users.add(user(unit));
+            }
+            for (Pattern kind : List.of(PROGRAM, FILE_IN_ETC)) {
+                for (String file : service.find("ExecStart", kind)) {
+                    // The first resync brings a replicated file.
+                    if (!isReplicated(Path.of(file))) {
+                        boolean exists = Files.exists(Path.of(file));
+                        facts.add(new Fact.StartFile(service.name(), file, exists));
                     }
                 }
             }
@@ -103,10 +103,10 @@ final class ServiceFacts {
         return facts;
     }
 
-    List<Fact> packages() throws IOException {
-        var facts = new ArrayList<Fact>();
+    List<Fact.InstalledPackage> packages() throws IOException {
+        var facts = new ArrayList<Fact.InstalledPackage>();
         for (Service service : services()) {
-            for (Packages.Installed each : installed(service)) {
+            for (Packages.Installed each : service.packages()) {
                 facts.add(
                         new Fact.InstalledPackage(
                                 service.name(), each.name(), each.version(), Packages.installer()));
@@ -120,34 +120,24 @@ final class ServiceFacts {
         var facts = new ArrayList<Fact>();
         for (Service service : services()) {
             var named = new TreeSet<String>();
-            installed(service).forEach(each -> named.addAll(each.settings().keySet()));
+            service.packages().forEach(each -> named.addAll(each.settings().keySet()));
             String family = Packages.family(service.name());
             if (!family.isEmpty()) {
-                named.addAll(
-                        List.of(
-                                "/etc/" + family + "/" + family + ".conf",
-                                "/etc/" + family + ".conf"));
+                named.add("/etc/" + family + "/" + family + ".conf");
+                named.add("/etc/" + family + ".conf");
             }
-            for (Unit unit : service.units()) {
-                named.addAll(
-                        unit.find(
-                                "FragmentPath,ExecStart,DropInPaths,EnvironmentFiles",
-                                FILE_IN_ETC));
-            }
+            named.addAll(
+                    service.find(
+                            "FragmentPath,ExecStart,DropInPaths,EnvironmentFiles", FILE_IN_ETC));
+            var roots = new TreeSet<Path>();
+            named.forEach(each -> roots.add(Path.of(DataFiles.settingsRoot(each))));
             var files = new TreeSet<Path>();
-            for (Path root :
-                    named.stream()
-                            .map(DataFiles::settingsRoot)
-                            .map(Path::of)
-                            .sorted()
-                            .distinct()
-                            .toList()) {
+            for (Path root : roots) {
                 collect(root, files);
             }
             for (Path file : files) {
-                facts.add(
-                        new Fact.ConfigFile(
-                                service.name(), file.toString(), StandbyFiles.checksum(file)));
+                String digest = StandbyFiles.checksum(file);
+                facts.add(new Fact.ConfigFile(service.name(), file.toString(), digest));
             }
         }
         return facts;
@@ -155,9 +145,8 @@ final class ServiceFacts {
 
     /** Walks in sorted order, so that all nodes stop at the same file if there are too many. */
     private void collect(Path path, Set<Path> files) throws IOException {
-        if (files.size() >= MAX_FILES
-                || FreedDirectories.of(config).stream().anyMatch(path::startsWith)
-                || config.replication().localPaths().stream().anyMatch(path::startsWith)) {
+        boolean isLocal = config.replication().localPaths().stream().anyMatch(path::startsWith);
+        if (files.size() >= MAX_FILES || isLocal || isReplicated(path)) {
             return;
         }
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
@@ -169,15 +158,8 @@ final class ServiceFacts {
         }
     }
 
-    private static List<Packages.Installed> installed(Service service) throws IOException {
-        var files = new TreeSet<String>();
-        for (Unit unit : service.units()) {
-            files.add(unit.unit().fragmentPath());
-            files.addAll(unit.find("ExecStart", PROGRAM));
-        }
-        // Wrappers such as postgresql.service run /bin/true, which says nothing about the service.
-        files.removeIf(file -> file.isEmpty() || file.endsWith("/bin/true"));
-        return Packages.of(service.name(), List.copyOf(files));
+    private boolean isReplicated(Path path) {
+        return FreedDirectories.of(config).stream().anyMatch(path::startsWith);
     }
 
     private synchronized List<Service> services() throws IOException {
@@ -186,23 +168,12 @@ final class ServiceFacts {
                 throw new IOException("systemd is not running");
             }
             var services = new ArrayList<Service>();
-            for (ResolvedService service : ModuleServices.resolve(names)) {
-                services.add(describe(service));
+            for (ResolvedService each : ModuleServices.resolve(names)) {
+                services.add(
+                        new Service(each.name(), each.workers(), Declarations.of(each.allIds())));
             }
             resolved = services;
         }
         return resolved;
-    }
-
-    private static Service describe(ResolvedService service) throws IOException {
-        var units = new ArrayList<Unit>();
-        for (SystemdUnit unit : service.allUnits()) {
-            units.add(
-                    new Unit(
-                            unit,
-                            !service.units().contains(unit),
-                            Declarations.of(List.of(unit.id()))));
-        }
-        return new Service(service.name(), units);
     }
 }

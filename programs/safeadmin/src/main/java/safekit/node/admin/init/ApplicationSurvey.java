@@ -1,5 +1,7 @@
 package safekit.node.admin.init;
 
+import static java.util.function.Predicate.not;
+import static safekit.core.config.module.replication.Paths.isInAny;
 import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.io.File;
@@ -7,13 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -36,14 +38,8 @@ import safekit.node.admin.coverage.FileSurvey;
 import safekit.node.admin.coverage.NodeFiles;
 import safekit.node.admin.coverage.StandbyFiles;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.errd.ResolvedService;
-import safekit.node.errd.Systemctl;
-import safekit.node.errd.SystemdUnit;
 
-/**
- * Finds what belongs to some services besides their open files, and what the other node lacks of
- * that.
- */
+/** Finds what belongs to some services besides their open files, and what the peer lacks of it. */
 final class ApplicationSurvey {
     private static final int MAX_WITHHELD_REPORTED = 5;
     private static final int MAX_SYNCED = 100;
@@ -51,102 +47,70 @@ final class ApplicationSurvey {
     private final DaemonContext context;
     private final List<ObservedService> services;
     private final List<ServiceDescription> templates;
-    private final ServiceInspector inspector;
-    private final List<String> foreignFiles;
+    private final ServiceInspector.Others foreign;
     private final List<String> users;
+    private final NodeFiles node = new NodeFiles();
+
+    /** The directories that belong to the application, each with the reason. */
     private final Map<String, Text> known = new LinkedHashMap<>();
+
     private final Map<String, String> crontabs = new TreeMap<>();
-    private final List<String> timers = new ArrayList<>();
     private final List<String> jobTexts = new ArrayList<>();
-    private StandbyDifferences differences = StandbyDifferences.NONE;
-    private List<String> synced = List.of();
     private final List<Text> warnings = new ArrayList<>();
 
-    /**
-     * @param inspector has inspected the services
-     */
     ApplicationSurvey(
             DaemonContext context,
             List<ObservedService> services,
             List<ServiceDescription> templates,
-            ServiceInspector inspector) {
+            ServiceInspector.Others foreign)
+            throws IOException {
         this.context = context;
         this.services = services;
         this.templates = templates;
-        this.inspector = inspector;
-        foreignFiles = inspector.foreignFiles();
-        users =
-                services.stream()
-                        .map(ObservedService::user)
-                        .filter(each -> !each.equals("root"))
-                        .toList();
+        this.foreign = foreign;
+        users = services.stream().map(ObservedService::user).filter(not("root"::equals)).toList();
         templates.forEach(each -> each.directories().forEach(known::putIfAbsent));
     }
 
-    void run(List<String> units, @Nullable String peer) throws IOException {
+    Preparation run(List<String> units, @Nullable String peer) throws IOException {
         List<String> taken = StandbyFiles.covered(context);
-        known.keySet()
-                .removeIf(
-                        path ->
-                                taken.stream()
-                                        .anyMatch(
-                                                each ->
-                                                        Paths.contains(each, path)
-                                                                || Paths.contains(path, each)));
-        var places = new OwnPlaces(Stream.concat(taken.stream(), foreignFiles.stream()).toList());
+        known.keySet().removeIf(path -> isInAny(path, taken) || Paths.containsAny(path, taken));
+        var others = new ArrayList<>(taken);
+        others.addAll(foreign.files());
+        var places = new OwnPlaces(node, others);
         addOwn(places);
-        List<String> others =
-                Stream.of(taken, foreignFiles, known.keySet())
-                        .<String>flatMap(Collection::stream)
-                        .toList();
-        List<String> proposed = List.copyOf(directories().candidates().keySet());
-        var survey =
-                new FileSurvey(
-                        proposed,
-                        Stream.concat(
-                                        taken.stream(),
-                                        foreignFiles.stream()
-                                                .map(each -> DataFiles.location(each, proposed)))
-                                .toList());
+        others.addAll(known.keySet());
+        List<String> proposed = proposed();
+        var ignored = new ArrayList<>(taken);
+        foreign.files().forEach(each -> ignored.add(DataFiles.location(each, proposed)));
+        var survey = new FileSurvey(proposed, ignored);
         survey.add(units, proposed);
         var jobs = new ScheduledJobs(users, survey.directories());
-        ServiceInspector.timers(jobs).stream()
-                .filter(each -> !units.contains(each))
-                .forEach(timers::add);
+        List<String> timers = ServiceInspector.timers(jobs);
+        timers.removeAll(units);
         survey.add(timers, List.of());
         guardCronJobs(jobs, survey);
         survey.addPackagedSettings();
         FileSurvey.Result used = survey.result();
-        List<String> differing = peer == null ? null : differing(peer, used.compared());
-        List<String> needed = differing == null ? used.custom() : differing;
-        differences =
+
+        Optional<List<String>> differing = differing(peer, used.compared());
+        List<String> needed = differing.orElse(used.custom());
+        var differences =
                 StandbyDifferences.of(
-                        needed.stream().filter(each -> !used.withheld().contains(each)).toList(),
-                        others);
-        differences
-                .directories()
-                .forEach(
-                        (path, file) ->
-                                known.put(
-                                        path,
-                                        differing == null
-                                                ? phrase("init.data.custom", path, file)
-                                                : phrase("init.data.differs", path, file)));
+                        needed.stream().filter(not(used.withheld()::contains)).toList(), others);
+        for (var each : differences.directories().entrySet()) {
+            String path = each.getKey();
+            known.put(
+                    path,
+                    differing.isEmpty()
+                            ? phrase("init.data.custom", path, each.getValue())
+                            : phrase("init.data.differs", path, each.getValue()));
+        }
         addWritable(used.directoryOwners(), proposed, others);
-        synced =
-                StandbyDifferences.of(used.own(), others).files().stream()
-                        .filter(
-                                file ->
-                                        known.keySet().stream()
-                                                .noneMatch(tree -> Paths.contains(tree, file)))
-                        .toList();
-        limitSynced();
+        List<String> synced = synced(StandbyDifferences.of(used.own(), others).files());
         used.withheld().stream()
                 .filter(each -> needed.contains(each) || !used.custom().contains(each))
-                .filter(
-                        each ->
-                                known.keySet().stream()
-                                        .noneMatch(tree -> Paths.contains(tree, each)))
+                .filter(each -> !isInAny(each, known.keySet()))
                 .limit(MAX_WITHHELD_REPORTED)
                 .forEach(each -> warnings.add(phrase("init.data.withheld", each)));
         warnOfSharing(places);
@@ -154,17 +118,18 @@ final class ApplicationSurvey {
         if (peer != null) {
             warnOfJobTargets(peer, taken);
         }
+        return new Preparation(services, templates, differences, synced, crontabs, timers);
     }
 
     /** Units and settings have short paths, unlike the files of a whole tree in /usr/share. */
-    private void limitSynced() {
-        var rest = new TreeSet<>(synced);
-        synced =
+    private List<String> synced(List<String> files) {
+        var rest = new TreeSet<>(files);
+        rest.removeIf(file -> isInAny(file, known.keySet()));
+        Comparator<String> settingsFirst = Comparator.comparing(each -> !each.startsWith("/etc/"));
+        List<String> synced =
                 rest.stream()
                         .filter(each -> new File(each).length() <= SyncedFile.MAX_BYTES)
-                        .sorted(
-                                Comparator.comparing((String each) -> !each.startsWith("/etc/"))
-                                        .thenComparingInt(each -> Path.of(each).getNameCount()))
+                        .sorted(settingsFirst.thenComparing(each -> Path.of(each).getNameCount()))
                         .limit(MAX_SYNCED)
                         .sorted()
                         .toList();
@@ -172,74 +137,46 @@ final class ApplicationSurvey {
         if (!rest.isEmpty()) {
             warnings.add(phrase("init.data.unsynced", rest.first(), rest.size()));
         }
+        return synced;
     }
 
     private void addOwn(OwnPlaces places) throws IOException {
-        Set<String> found = directories().candidates().keySet();
-        Set<String> shared = inspector.foreignUsers();
+        List<String> found = proposed();
         for (ObservedService service : services) {
-            if (ServiceAdvice.part(service.name()).isPresent() || !service.running()) {
-                continue;
+            if (ServiceAdvice.part(service.name()).isEmpty() && service.running()) {
+                Map<String, Text> own = places.of(service, foreign.users());
+                own.keySet().removeIf(place -> isInAny(place, found));
+                own.forEach(known::putIfAbsent);
             }
-            boolean hasOwnAccount =
-                    !service.dynamicUser()
-                            && !service.user().matches("root|nobody")
-                            && !shared.contains(service.user());
-            List<String> unitFiles =
-                    ResolvedService.of(Systemctl.SYSTEM, service.name()).allUnits().stream()
-                            .map(SystemdUnit::fragmentPath)
-                            .toList();
-            places.of(service, unitFiles, hasOwnAccount)
-                    .forEach(
-                            (place, reason) -> {
-                                if (found.stream().noneMatch(each -> Paths.contains(each, place))) {
-                                    known.putIfAbsent(place, reason);
-                                }
-                            });
         }
     }
 
     /** On the other node, such a service would read this node's settings, and could not write. */
-    private void warnOfSharing(OwnPlaces places) throws IOException {
-        Set<String> proposed = directories().candidates().keySet();
-        inspector
-                .foreignServices()
-                .forEach(
-                        (name, unitFiles) ->
-                                proposed.stream()
-                                        .filter(each -> places.isShippedWith(each, unitFiles))
-                                        .forEach(
-                                                each ->
-                                                        warnings.add(
-                                                                phrase(
-                                                                        "init.data.sharedWith",
-                                                                        each,
-                                                                        name))));
+    private void warnOfSharing(OwnPlaces places) {
+        List<String> proposed = proposed();
+        for (var service : foreign.unitFiles().entrySet()) {
+            for (String each : proposed) {
+                if (places.isShippedWith(each, service.getValue())) {
+                    warnings.add(phrase("init.data.sharedWith", each, service.getKey()));
+                }
+            }
+        }
     }
 
     /** A job's output, such as a dump, is not replicated, but needs its directory. */
     private void warnOfJobTargets(String peer, List<String> taken) throws IOException {
         var covered = new ArrayList<>(taken);
-        covered.addAll(directories().candidates().keySet());
-        List<String> targets =
-                NodeFiles.onDisks(UsedFiles.pathsIn(String.join("\n", jobTexts))).stream()
-                        .map(
-                                each ->
-                                        new File(each).isDirectory()
-                                                ? each
-                                                : new File(each).getParent())
-                        .filter(Objects::nonNull)
-                        .filter(
-                                each ->
-                                        covered.stream()
-                                                .noneMatch(tree -> Paths.contains(tree, each)))
-                        .distinct()
-                        .map(each -> each + "/")
-                        .toList();
+        covered.addAll(proposed());
         // An earlier release does not compare directories, and so lacks even /etc.
-        List<String> missing =
-                differing(peer, Stream.concat(targets.stream(), Stream.of("/etc/")).toList());
-        if (missing != null && !missing.contains("/etc/")) {
+        var targets = new LinkedHashSet<>(List.of("/etc/"));
+        for (String each : node.namedIn(jobTexts)) {
+            String directory = new File(each).isDirectory() ? each : new File(each).getParent();
+            if (directory != null && !isInAny(directory, covered)) {
+                targets.add(directory + "/");
+            }
+        }
+        List<String> missing = differing(peer, List.copyOf(targets)).orElse(List.of());
+        if (!missing.contains("/etc/")) {
             missing.forEach(each -> warnings.add(phrase("init.data.jobTarget", each, peer)));
         }
     }
@@ -249,20 +186,19 @@ final class ApplicationSurvey {
             Map<String, String> owners, List<String> proposed, List<String> others) {
         for (String path : owners.keySet()) {
             String file = path + "/file";
-            if (users.contains(owners.get(path))
-                    && DataFiles.isData(file)
-                    && proposed.stream().noneMatch(each -> Paths.contains(each, path))) {
-                StandbyDifferences.directoryFor(file, others)
-                        .ifPresent(
-                                each ->
-                                        known.putIfAbsent(
-                                                each, phrase("init.data.uploads", each, path)));
+            String tree = StandbyDifferences.directoryFor(file, others).orElse(null);
+            boolean isWritable = users.contains(owners.get(path)) && DataFiles.isData(file);
+            if (tree != null && isWritable && !isInAny(path, proposed)) {
+                known.putIfAbsent(tree, phrase("init.data.uploads", tree, path));
             }
         }
     }
 
-    private @Nullable List<String> differing(String peer, List<String> items) throws IOException {
-        return new StandbyFiles(context).differingIfKnown(peer, items).orElse(null);
+    private Optional<List<String>> differing(@Nullable String peer, List<String> items)
+            throws IOException {
+        return peer == null
+                ? Optional.empty()
+                : new StandbyFiles(context).differingIfKnown(peer, items);
     }
 
     /** Adds the files that the jobs name to the survey, but not those to which they write. */
@@ -270,43 +206,25 @@ final class ApplicationSurvey {
         if (services.isEmpty()) {
             return;
         }
-        String service =
-                services.stream()
-                        .filter(each -> !each.listeners().isEmpty())
-                        .findFirst()
-                        .orElse(services.getFirst())
-                        .name();
-        Crontabs.read()
-                .forEach(
-                        (path, text) -> {
-                            String guarded =
-                                    jobs.guarded(
-                                            text,
-                                            path.startsWith("/etc/")
-                                                    ? ""
-                                                    : new File(path).getName(),
-                                            service);
-                            if (guarded.contains(ScheduledJobs.guard(service))) {
-                                crontabs.put(path, guarded);
-                            }
-                        });
+        Stream<ObservedService> servers =
+                services.stream().filter(each -> !each.listeners().isEmpty());
+        String service = servers.findFirst().orElse(services.getFirst()).name();
+        for (var crontab : Crontabs.read().entrySet()) {
+            String path = crontab.getKey();
+            String owner = path.startsWith("/etc/") ? "" : new File(path).getName();
+            String guarded = jobs.guarded(crontab.getValue(), owner, service);
+            for (String line : guarded.lines().toList()) {
+                if (line.contains(ScheduledJobs.guard(service))) {
+                    String command = line.replaceFirst("^[^;]*; ", "");
+                    crontabs.put(path, guarded);
+                    jobTexts.add(command);
+                    survey.addJobs(path, UsedFiles.pathsIn(command.split(">", 2)[0]));
+                }
+            }
+        }
         if (!crontabs.isEmpty() && Files.notExists(Path.of("/run/dbus/system_bus_socket"))) {
             throw new IOException(
                     "their cron jobs need D-Bus to find the primary: install the package dbus on both nodes");
-        }
-        for (var crontab : crontabs.entrySet()) {
-            List<String> commands =
-                    crontab.getValue()
-                            .lines()
-                            .filter(line -> line.contains(ScheduledJobs.guard(service)))
-                            .map(line -> line.replaceFirst("^[^;]*; ", ""))
-                            .toList();
-            jobTexts.addAll(commands);
-            survey.addJobs(
-                    crontab.getKey(),
-                    commands.stream()
-                            .flatMap(each -> UsedFiles.pathsIn(each.split(">", 2)[0]).stream())
-                            .toList());
         }
     }
 
@@ -316,22 +234,21 @@ final class ApplicationSurvey {
     }
 
     List<ObservedService> described() {
-        return services.stream()
-                .map(
-                        service ->
-                                templates.stream()
-                                        .filter(each -> each.service().equals(service.name()))
-                                        .findFirst()
-                                        .map(service::describedBy)
-                                        .orElse(service))
-                .toList();
+        var byService = new HashMap<String, ServiceDescription>();
+        templates.forEach(each -> byService.putIfAbsent(each.service(), each));
+        var described = new ArrayList<ObservedService>();
+        for (ObservedService service : services) {
+            ServiceDescription template = byService.get(service.name());
+            described.add(template == null ? service : service.describedBy(template));
+        }
+        return described;
     }
 
     Proposal directories() {
-        return DirectoryProposal.of(described(), foreignFiles, BinaryFiles::isBinary, known);
+        return DirectoryProposal.of(described(), foreign.files(), BinaryFiles::isBinary, known);
     }
 
-    Preparation preparation() {
-        return new Preparation(services, templates, differences, synced, crontabs, timers);
+    private List<String> proposed() {
+        return List.copyOf(directories().candidates().keySet());
     }
 }

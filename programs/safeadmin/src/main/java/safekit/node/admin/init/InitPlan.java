@@ -170,7 +170,7 @@ final class InitPlan {
         var excluded = new ArrayList<>(StandbyFiles.covered(context));
         excluded.addAll(directories);
         excluded.addAll(answers.preparation().files());
-        var behind = NodeFiles.leftBehind(new StandbyFiles(context), peer, excluded);
+        var behind = new NodeFiles().leftBehind(new StandbyFiles(context), peer, excluded);
         var texts = new ArrayList<Text>();
         if (!behind.places().isEmpty()) {
             texts.add(phrase("init.behind", peer));

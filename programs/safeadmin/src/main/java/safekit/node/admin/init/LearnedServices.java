@@ -121,12 +121,12 @@ public record LearnedServices(
             units.add(service.name());
         }
         engines.forEach((name, each) -> reasons.add(phrase("init.containers", name, each)));
-        var application = new ApplicationSurvey(context, observed, templates, inspector);
-        application.run(List.copyOf(units), peer);
+        var application = new ApplicationSurvey(context, observed, templates, inspector.others());
+        Preparation preparation = application.run(List.copyOf(units), peer);
         Proposal directories = application.directories();
         // The preparation says that these are copied.
         List<Text> copied =
-                application.preparation().files().stream()
+                preparation.files().stream()
                         .map(each -> phrase("init.configuration.local", each))
                         .toList();
         directories.reasons().stream().filter(each -> !copied.contains(each)).forEach(reasons::add);
@@ -145,7 +145,7 @@ public record LearnedServices(
                         || observed.stream()
                                 .anyMatch(each -> ServiceAdvice.needsOwnModule(each.name())),
                 services.stream().anyMatch(each -> each.units().getFirst().isQuadlet()),
-                application.preparation());
+                preparation);
     }
 
     private static Stream<String> templatesFor(List<ObservedService> services) {

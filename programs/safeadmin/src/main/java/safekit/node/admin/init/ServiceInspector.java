@@ -1,5 +1,6 @@
 package safekit.node.admin.init;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -15,7 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import safekit.core.config.init.ObservedService;
 import safekit.core.config.init.ObservedService.Evidence;
@@ -24,7 +26,6 @@ import safekit.core.config.init.ServiceAdvice;
 import safekit.core.config.init.TcpPort;
 import safekit.core.replication.coverage.DataFiles;
 import safekit.core.replication.coverage.ScheduledJobs;
-import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.file.BinaryFiles;
 import safekit.linux.mount.MountTable;
 import safekit.linux.process.ControlGroup;
@@ -43,20 +44,26 @@ final class ServiceInspector {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** The many workers of a service use the same directories, so a few of them are enough. */
-    private static final int PROCESSES_PER_FOREIGN_SERVICE = 5;
+    private static final int PROCESSES_PER_OTHER = 5;
 
     private final MountTable mounts;
-    private final Map<String, List<Long>> processes = new HashMap<>();
+    private final Map<String, Set<Long>> processes = new HashMap<>();
     private final Set<String> inspected = new HashSet<>();
+
+    /**
+     * The other running services.
+     *
+     * @param files the data files that they have open for writing
+     * @param unitFiles by the name of each service that could belong to an application
+     */
+    record Others(List<String> files, Set<String> users, Map<String, String> unitFiles) {}
 
     ServiceInspector() throws IOException {
         mounts = MountTable.read();
-        ControlGroup.members()
-                .forEach(
-                        (group, pids) ->
-                                processes
-                                        .computeIfAbsent(group.unit(), _ -> new ArrayList<>())
-                                        .addAll(pids));
+        for (var each : ControlGroup.members().entrySet()) {
+            String unit = each.getKey().unit();
+            processes.computeIfAbsent(unit, _ -> new TreeSet<>()).addAll(each.getValue());
+        }
     }
 
     /** The running services that could belong to an application, each with its description. */
@@ -78,11 +85,8 @@ final class ServiceInspector {
         for (String line : listUnits("timer", "active")) {
             String timer = line.split(" ", 2)[0];
             var job = Declarations.of(activatedBy(timer));
-            if (job.values("ExecStart")
-                    .anyMatch(
-                            each ->
-                                    jobs.includes(
-                                            job.words("User").findFirst().orElse("root"), each))) {
+            String user = job.words("User").findFirst().orElse("root");
+            if (job.values("ExecStart").anyMatch(each -> jobs.includes(user, each))) {
                 timers.add(timer);
             }
         }
@@ -90,18 +94,9 @@ final class ServiceInspector {
     }
 
     private static List<String> listUnits(String type, String states) throws IOException {
-        return Systemctl.SYSTEM
-                .run(
-                        List.of(
-                                "list-units",
-                                "--plain",
-                                "--no-legend",
-                                "--full",
-                                "--type=" + type,
-                                "--state=" + states))
-                .lines()
-                .map(String::strip)
-                .toList();
+        var command = new ArrayList<>(List.of("list-units", "--plain", "--no-legend", "--full"));
+        command.addAll(List.of("--type=" + type, "--state=" + states));
+        return Systemctl.SYSTEM.run(command).lines().map(String::strip).toList();
     }
 
     /** The services that a socket or a timer starts. */
@@ -114,66 +109,58 @@ final class ServiceInspector {
      * could expose the service on further addresses.
      */
     static List<String> sockets(ResolvedService service) throws IOException {
+        Predicate<SystemdUnit> isEnabled = unit -> unit.unitFileState().equals("enabled");
         return Systemctl.SYSTEM.show(service.triggers()).stream()
-                .filter(
-                        unit ->
-                                unit.isActive()
-                                        || (!service.isActive()
-                                                && unit.unitFileState().equals("enabled")))
+                .filter(unit -> unit.isActive() || (!service.isActive() && isEnabled.test(unit)))
                 .map(SystemdUnit::id)
                 .filter(id -> id.endsWith(".socket"))
                 .toList();
     }
 
     ObservedService inspect(ResolvedService service, List<String> sockets) throws IOException {
-        String name = service.realName().replaceFirst("\\.service$", "");
-        List<String> units = service.allUnits().stream().map(SystemdUnit::id).toList();
+        String name = Declarations.name(service);
+        List<String> units = service.allIds();
         inspected.addAll(units);
         List<Long> pids = units.stream().flatMap(this::processesOf).toList();
-        List<ProcessHandle.Info> running =
-                pids.stream()
-                        .flatMap(pid -> ProcessHandle.of(pid).stream())
-                        .map(ProcessHandle::info)
-                        .toList();
+        List<ProcessHandle.Info> running = describe(pids);
         var unit = Declarations.of(Stream.concat(units.stream(), sockets.stream()).toList());
         // Many daemons start as root and change their user themselves.
-        String user =
-                Stream.concat(
-                                unit.words("User"),
-                                running.stream().flatMap(each -> each.user().stream()))
-                        .filter(each -> !each.equals("root"))
-                        .findFirst()
-                        .orElse("root");
+        Stream<String> users = Stream.concat(unit.words("User"), usersOf(running));
+        String user = users.filter(each -> !each.equals("root")).findFirst().orElse("root");
         List<String> written = pids.stream().flatMap(this::writtenFiles).toList();
         Stream<String> arguments =
                 running.stream().flatMap(each -> each.arguments().stream()).flatMap(Stream::of);
         var paths = new ArrayList<UsedPath>();
         for (Evidence evidence : Evidence.values()) {
-            Stream<String> candidates =
+            Stream<String> observed =
                     switch (evidence) {
                         case OPEN_FOR_WRITING -> written.stream();
-                        case ABOVE_OPEN_FILE ->
-                                written.stream().flatMap(ServiceInspector::ancestors);
-                        case MENTIONED ->
-                                Stream.concat(
-                                        unit.paths(evidence, name),
-                                        Declarations.pathsIn(arguments));
-                        default -> unit.paths(evidence, name);
+                        case ABOVE_OPEN_FILE -> written.stream().flatMap(this::ancestors);
+                        case MENTIONED -> Declarations.pathsIn(arguments);
+                        default -> Stream.empty();
                     };
+            Stream<String> candidates = Stream.concat(unit.paths(evidence, name), observed);
             for (String candidate : candidates.distinct().toList()) {
                 paths.addAll(resolve(Path.of(candidate), evidence));
             }
         }
         boolean dynamicUser = unit.words("DynamicUser").anyMatch("yes"::equals);
-        return new ObservedService(
-                name,
-                !pids.isEmpty()
-                        || service.isActive()
-                        || service.units().stream().anyMatch(SystemdUnit::isBetweenRuns),
-                user,
-                dynamicUser,
-                paths,
-                listeners(unit, pids));
+        boolean runs = !pids.isEmpty() || service.isActive() || isBetweenRuns(service);
+        return new ObservedService(name, runs, user, dynamicUser, paths, listeners(unit, pids));
+    }
+
+    private static boolean isBetweenRuns(ResolvedService service) {
+        return service.units().stream().anyMatch(SystemdUnit::isBetweenRuns);
+    }
+
+    private static List<ProcessHandle.Info> describe(List<Long> pids) {
+        return pids.stream()
+                .flatMap(pid -> ProcessHandle.of(pid).map(ProcessHandle::info).stream())
+                .toList();
+    }
+
+    private static Stream<String> usersOf(List<ProcessHandle.Info> processes) {
+        return processes.stream().flatMap(each -> each.user().stream());
     }
 
     /**
@@ -186,14 +173,11 @@ final class ServiceInspector {
         var helpers = new ArrayList<String>();
         boolean hasServer = hasOwnServer;
         for (ResolvedService service : services) {
-            List<Long> pids =
-                    service.allUnits().stream().flatMap(unit -> processesOf(unit.id())).toList();
-            boolean listens = pids.stream().anyMatch(pid -> sockets.contains(",pid=" + pid + ","));
+            List<Long> pids = service.allIds().stream().flatMap(this::processesOf).toList();
+            boolean listens = namesAny(sockets, pids);
             hasServer |= listens;
-            if (!listens
-                    && (!pids.isEmpty()
-                            || service.name().endsWith(".timer")
-                            || service.units().stream().anyMatch(SystemdUnit::isBetweenRuns))) {
+            boolean isJob = service.name().endsWith(".timer") || isBetweenRuns(service);
+            if (!listens && (!pids.isEmpty() || isJob)) {
                 helpers.add(service.name());
             }
         }
@@ -208,43 +192,24 @@ final class ServiceInspector {
         return sockets.output();
     }
 
-    /** The data files that all other services have open for writing. */
-    List<String> foreignFiles() {
-        return foreignUnits()
-                .flatMap(unit -> processesOf(unit).limit(PROCESSES_PER_FOREIGN_SERVICE))
-                .flatMap(this::writtenFiles)
-                .distinct()
-                .toList();
+    private static boolean namesAny(String sockets, List<Long> pids) {
+        return pids.stream().anyMatch(pid -> sockets.contains(",pid=" + pid + ","));
     }
 
-    /**
-     * The other running services that could belong to an application, each with the files of its
-     * unit.
-     */
-    Map<String, List<String>> foreignServices() throws IOException {
-        var services = new TreeMap<String, List<String>>();
-        for (SystemdUnit unit : Systemctl.SYSTEM.show(foreignUnits().toList())) {
-            String name = unit.id().replaceFirst("\\.service$", "");
-            if (!ServiceAdvice.belongsToMachine(name)) {
-                services.put(name, List.of(unit.fragmentPath()));
-            }
+    /** The services that have not been inspected. */
+    Others others() throws IOException {
+        var units = new ArrayList<>(processes.keySet());
+        units.removeIf(unit -> !unit.endsWith(".service") || unit.startsWith("user@"));
+        units.removeAll(inspected);
+        var pids = new ArrayList<Long>();
+        units.forEach(unit -> processesOf(unit).limit(PROCESSES_PER_OTHER).forEach(pids::add));
+        var unitFiles = new TreeMap<String, String>();
+        for (SystemdUnit unit : Systemctl.SYSTEM.show(units)) {
+            unitFiles.put(unit.id().replaceFirst("\\.service$", ""), unit.fragmentPath());
         }
-        return services;
-    }
-
-    /** The users that the other services run as. */
-    Set<String> foreignUsers() {
-        return foreignUnits()
-                .flatMap(unit -> processesOf(unit).limit(PROCESSES_PER_FOREIGN_SERVICE))
-                .flatMap(pid -> ProcessHandle.of(pid).stream())
-                .flatMap(process -> process.info().user().stream())
-                .collect(Collectors.toSet());
-    }
-
-    private Stream<String> foreignUnits() {
-        return processes.keySet().stream()
-                .filter(unit -> unit.endsWith(".service") && !unit.startsWith("user@"))
-                .filter(unit -> !inspected.contains(unit));
+        unitFiles.keySet().removeIf(ServiceAdvice::belongsToMachine);
+        List<String> files = pids.stream().flatMap(this::writtenFiles).distinct().toList();
+        return new Others(files, Set.copyOf(usersOf(describe(pids)).toList()), unitFiles);
     }
 
     /** The template for a service that only runs containers, whose files it does not have open. */
@@ -252,9 +217,9 @@ final class ServiceInspector {
         if (service.units().getFirst().isQuadlet()) {
             return Optional.empty();
         }
-        var unit = Declarations.of(service.allUnits().stream().map(SystemdUnit::id).toList());
-        var commands = new ArrayList<>(unit.values("ExecStart").toList());
-        for (String named : NodeFiles.onDisks(UsedFiles.pathsIn(String.join("\n", commands)))) {
+        var commands =
+                new ArrayList<>(Declarations.of(service.allIds()).values("ExecStart").toList());
+        for (String named : new NodeFiles().namedIn(commands)) {
             FileSurvey.scriptText(Path.of(named))
                     .ifPresent(text -> commands.addAll(text.lines().toList()));
         }
@@ -262,7 +227,7 @@ final class ServiceInspector {
     }
 
     private Stream<Long> processesOf(String unit) {
-        return processes.getOrDefault(unit, List.of()).stream().sorted();
+        return processes.getOrDefault(unit, Set.of()).stream();
     }
 
     private Stream<String> writtenFiles(long pid) {
@@ -274,12 +239,10 @@ final class ServiceInspector {
                         .filter(file -> DataFiles.isData(file, BinaryFiles::isBinary));
     }
 
-    private static Stream<String> ancestors(String file) {
-        return Stream.iterate(
-                        file,
-                        each -> !each.isEmpty(),
-                        each -> each.substring(0, each.lastIndexOf('/')))
-                .skip(1);
+    private Stream<String> ancestors(String file) {
+        return Stream.iterate(new File(file), each -> each.getParent() != null, File::getParentFile)
+                .skip(1)
+                .map(File::getPath);
     }
 
     /** Empty unless it is a file or directory, and each account's link leads to its own files. */
@@ -304,11 +267,7 @@ final class ServiceInspector {
         Stream<String> open =
                 listening("-Hltnp")
                         .lines()
-                        .filter(
-                                line ->
-                                        pids.stream()
-                                                .anyMatch(
-                                                        pid -> line.contains(",pid=" + pid + ",")))
+                        .filter(line -> namesAny(line, pids))
                         .map(line -> line.split("\\s+", -1)[3]);
         Stream<String> declared =
                 unit.values("Listen")

@@ -1,6 +1,7 @@
 package safekit.core.config.module.replication;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /** Compares and cleans paths as text, without looking at a file system. */
@@ -28,6 +29,16 @@ public final class Paths {
      */
     public static boolean contains(String outer, String inner) {
         return withSlash(inner).startsWith(withSlash(outer));
+    }
+
+    /** Whether one of these trees {@link #contains} the path. */
+    public static boolean isInAny(String path, Collection<String> trees) {
+        return trees.stream().anyMatch(tree -> contains(tree, path));
+    }
+
+    /** Whether the tree {@link #contains} one of these paths. */
+    public static boolean containsAny(String tree, Collection<String> paths) {
+        return paths.stream().anyMatch(path -> contains(tree, path));
     }
 
     public static String withSlash(String path) {
