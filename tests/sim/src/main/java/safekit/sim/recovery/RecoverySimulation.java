@@ -96,8 +96,7 @@ public final class RecoverySimulation {
     // ---- single incidents
 
     private void playIncident() {
-        boolean isNewPair = draw.flip();
-        pass(isNewPair ? 30 * SECOND : 90 * SECOND);
+        pass(draw.flip() ? 30 * SECOND : 90 * SECOND);
         int server = draw.below(setup.servers());
         switch (draw.below(9)) {
             case 0 ->
@@ -125,9 +124,7 @@ public final class RecoverySimulation {
                 failsToStart(0, MINUTE);
             }
             default -> {
-                // See "Known gaps" in docs/design/recovery.md.
-                boolean mayHang = isNewPair || !setup.scriptWaits();
-                breakOthers(server, mayHang && draw.flip() ? Fault.START_HANGS : Fault.NO_START);
+                breakOthers(server, pick(Fault.NO_START, Fault.START_HANGS));
                 failsToStart(server, 5 * MINUTE);
             }
         }

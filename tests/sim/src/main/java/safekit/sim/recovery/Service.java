@@ -44,7 +44,6 @@ final class Service {
     private int seconds;
     private long startedAt;
     private long cpuMillis;
-    private boolean wasFull;
 
     Service(MonitoredProcess process, Repair repair) {
         this.process = process;
@@ -74,9 +73,7 @@ final class Service {
     }
 
     void passSecond() {
-        // The queued requests count as progress. See "Known gaps" in docs/design/recovery.md.
-        cpuMillis += works() || (wasFull && !runsWith(Fault.NO_WORKERS)) ? 500 : 1;
-        wasFull = runsWith(Fault.NO_WORKERS);
+        cpuMillis += works() ? 500 : 1;
         seconds += startHangs() ? 0 : 1;
         if (is(State.STARTING) && seconds > repair.seconds) {
             repair.seconds = 0;

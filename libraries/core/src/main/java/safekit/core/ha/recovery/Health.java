@@ -73,14 +73,20 @@ final class Health {
 
     /** A start script may repair or migrate the data before it starts a server. */
     void sampled(Sample next) {
+        // A server whose idle clients have left needs time to pass its next check.
         boolean progress =
                 next.total().busy()
+                        || (isCrowded(sample) && !isCrowded(next))
                         || hasWorked(sample.total(), next.total())
                         || hasWorked(sample.script(), next.script());
         boolean suspended = next.servers().stream().anyMatch(Sample.Server::suspended);
         idleMillis = progress ? 0 : idleMillis + Sample.INTERVAL.toMillis();
         suspendedMillis = suspended ? suspendedMillis + Sample.INTERVAL.toMillis() : 0;
         sample = next;
+    }
+
+    private static boolean isCrowded(Sample sample) {
+        return sample.total().sockets() >= MANY_SOCKETS;
     }
 
     private static boolean hasWorked(Sample.Usage before, Sample.Usage after) {
@@ -171,8 +177,7 @@ final class Health {
                         || sample.running().stream()
                                 .anyMatch(each -> each.startedAt() > since - NOTICE_MILLIS);
         // Idle clients may be occupying all workers. Without processes to look at, only time tells.
-        boolean mayBeFull =
-                at.servers().isEmpty() ? recent : sample.total().sockets() >= MANY_SOCKETS;
+        boolean mayBeFull = at.servers().isEmpty() ? recent : isCrowded(sample);
         boolean crowded = checker instanceof Checker.Custom ? symptom == Symptom.BUSY : mayBeFull;
         Diagnosis ofStart = mayStart ? Diagnosis.STARTING : Diagnosis.HUNG;
         Diagnosis ofServer = working || crowded ? Diagnosis.OVERLOADED : Diagnosis.HUNG;

@@ -180,7 +180,8 @@ public final class Recovery {
 
     private void onTick(Observation.Tick tick, Situation at) {
         boolean stable = tick.shown().substate() != Substate.Transient;
-        servingSince = stable && servesClients(at) ? Math.min(servingSince, at.now()) : NEVER;
+        boolean serving = stable && active && servesClients(at);
+        servingSince = serving ? Math.min(servingSince, at.now()) : NEVER;
         hasWorked |= at.now() - servingSince >= WORKING_MILLIS;
         if (stable) {
             if (tick.shown().state().serves() != active) {
