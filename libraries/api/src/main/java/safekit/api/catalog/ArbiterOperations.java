@@ -31,7 +31,7 @@ public final class ArbiterOperations {
                             "It writes the arbiter into userconfig.xml, replacing any other, and applies that on both nodes without interrupting the application. Both nodes and the arbiter must be reachable. For a bucket it reads AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or prompts for them.")
                     .with(NODE, MODULE)
                     .with(BucketOptions.ALL)
-                    .is(Trait.USES_ENVIRONMENT)
+                    .is(Trait.CHANGES_BOTH_NODES, Trait.USES_ENVIRONMENT)
                     .example("safekit arbiter add node3 -m db", "make node3 the arbiter of db")
                     .example(
                             "safekit arbiter add s3://acme-ha/locks -m db --region eu-west-3",
@@ -44,7 +44,7 @@ public final class ArbiterOperations {
                     .description(
                             "Both nodes of the mirror must be reachable, but the arbiter need not be. The application is not interrupted.")
                     .with(MODULE)
-                    .is(Trait.USES_ENVIRONMENT)
+                    .is(Trait.CHANGES_BOTH_NODES, Trait.USES_ENVIRONMENT)
                     .example("safekit arbiter remove -m db", "run db without an arbiter")
                     .add();
 

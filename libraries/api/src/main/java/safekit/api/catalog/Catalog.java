@@ -64,6 +64,12 @@ public final class Catalog {
         return List.copyOf(BY_NAME.values());
     }
 
+    /** Whether there is an operation with this name, and it has the trait. */
+    public static boolean is(String name, Operation.Trait trait) {
+        Operation<?> operation = find(name);
+        return operation != null && operation.is(trait);
+    }
+
     public static @Nullable Operation<?> find(String name) {
         return BY_NAME.get(name);
     }

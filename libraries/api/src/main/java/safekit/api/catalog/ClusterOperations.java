@@ -205,7 +205,7 @@ public final class ClusterOperations {
                             RELEASE,
                             SIGNATURE_BEFORE,
                             SIGNATURE_AFTER)
-                    .is(Trait.PEER)
+                    .is(Trait.OPEN_TO_INVITER, Trait.PEER)
                     .add();
 
     /** No option of {@link #DECONFIG}: an older version would ignore that and leave at once. */

@@ -236,6 +236,7 @@ public final class InitOperations {
             SUBJECT.unauditedPeerAction("init check")
                     .summary("fail if an answer does not fit on this node")
                     .with(MODULE, IP, ADOPTED, DIRECTORY, MAY_BE_MISSING, SERVICES, IMAGE)
+                    .is(Trait.OPEN_TO_INVITER)
                     .add();
 
     public static final Operation<NodeData> COUNT_DATA =

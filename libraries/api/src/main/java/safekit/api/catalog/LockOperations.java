@@ -6,6 +6,7 @@ import safekit.api.Done;
 import safekit.api.Operation;
 import safekit.api.Operation.Group;
 import safekit.api.Operation.Subject;
+import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.cluster.LockReply;
 
@@ -40,6 +41,7 @@ public final class LockOperations {
             SUBJECT.unauditedPeerAction("arbiter lock", LockReply.class)
                     .summary("ask for a module's lock, or release it")
                     .with(MODULE, PAIR, POSITION, TYPE, NUMBER, EPOCH, STEPS, PEER_STEPS, VERIFIED)
+                    .is(Trait.STAYS_CONNECTED)
                     .add();
 
     public static final Operation<Done> FORGET =

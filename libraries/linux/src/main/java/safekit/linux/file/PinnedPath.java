@@ -2,7 +2,6 @@ package safekit.linux.file;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
@@ -170,13 +169,6 @@ public final class PinnedPath implements AutoCloseable {
         int flags = OpenFlags.CREATE | OpenFlags.EXCLUSIVE | OpenFlags.CLOSE_ON_EXEC;
         int file = Files.open(descriptor, PathWalk.address(entry), flags, PRIVATE_FILE);
         return new PinnedPath(created(file, entry), realPath.resolve(entry));
-    }
-
-    /** Like {@link #createFile}, and opens it for writing. */
-    public OutputStream createPrivateFile(String name) throws IOException {
-        try (PinnedPath made = createFile(name)) {
-            return java.nio.file.Files.newOutputStream(made.path());
-        }
     }
 
     private int created(int result, Path entry) throws IOException {

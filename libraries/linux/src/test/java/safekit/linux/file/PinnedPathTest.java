@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -106,8 +105,8 @@ class PinnedPathTest {
                 PinnedPath work = parent.createPrivateDirectory("link")) {
             Files.move(home.resolve("link"), home.resolve("moved"));
             link(home);
-            try (OutputStream out = work.createPrivateFile("key")) {
-                out.write("new".getBytes(UTF_8));
+            try (PinnedPath key = work.createFile("key")) {
+                Files.writeString(key.path(), "new");
             }
 
             assertThat(work.isPrivate()).isTrue();
@@ -118,7 +117,7 @@ class PinnedPathTest {
                     .isEqualTo(0100600);
             assertThatThrownBy(() -> parent.createPrivateDirectory("link"))
                     .isInstanceOf(FileAlreadyExistsException.class);
-            assertThatThrownBy(() -> parent.createPrivateFile("link"))
+            assertThatThrownBy(() -> parent.createFile("link"))
                     .isInstanceOf(FileAlreadyExistsException.class);
         }
         assertThat(decoy.resolve("key")).hasContent("secret");

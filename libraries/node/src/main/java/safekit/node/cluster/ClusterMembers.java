@@ -82,9 +82,8 @@ public final class ClusterMembers implements AutoCloseable {
     /** Publishes which running modules cannot move to this cluster yet. */
     public synchronized void republish() {
         if (own != null && link != null) {
-            MemberTable current = own.behind(callbacks.modulesBehind(link.id()));
-            link.publish(
-                    current.conditions(conditions).problems(problems).maintenance(maintenance));
+            Set<String> behind = callbacks.modulesBehind(link.id());
+            link.publish(own.withState(behind, conditions, problems, maintenance));
         }
     }
 

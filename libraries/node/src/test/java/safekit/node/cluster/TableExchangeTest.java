@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -81,7 +82,7 @@ class TableExchangeTest {
             all.add(new MemberTable.Module("module" + i, Mode.MIRROR, i, 98, signature));
         }
         var confinfo = new MemberTable.Confinfo(NODES.get(node), signature, 99, true);
-        return new MemberTable(confinfo, all);
+        return MemberTable.of(confinfo, all, Map.of(), Map.of());
     }
 
     private void assertAllHave(int modules) {

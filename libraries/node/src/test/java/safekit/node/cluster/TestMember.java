@@ -2,6 +2,7 @@ package safekit.node.cluster;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -70,9 +71,11 @@ final class TestMember implements AutoCloseable {
 
     MemberTable table(int module) {
         String signature = "0123456789abcdef".repeat(4);
-        return new MemberTable(
+        return MemberTable.of(
                 new MemberTable.Confinfo(name, signature, 99, false),
-                List.of(new MemberTable.Module("web", Mode.FARM, module, 98, signature)));
+                List.of(new MemberTable.Module("web", Mode.FARM, module, 98, signature)),
+                Map.of(),
+                Map.of());
     }
 
     /** Whether this node has exactly these tables of other nodes. */

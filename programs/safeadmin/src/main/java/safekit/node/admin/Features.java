@@ -65,7 +65,7 @@ final class Features {
         var cluster = daemon.add(new ClusterFeature(context, board, daemon.listener, store));
         var health = daemon.add(new HealthFeature(context, board, local.conditions()));
         var files = daemon.add(new FilesFeature(context, board));
-        var comparisons = new ComparisonMonitor(context, board, files::pathsOf);
+        var comparisons = new ComparisonMonitor(context, board, files::syncedWith);
         daemon.add(new CoverageFeature(context, board, comparisons));
         health.addRisks(comparisons::leftBehind);
         var status =

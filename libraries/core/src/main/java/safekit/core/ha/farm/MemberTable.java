@@ -8,8 +8,7 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.problem.Problem;
 
 /**
- * What a node publishes about itself and its modules. Methods that are named after a component and
- * take a value return a modified copy.
+ * What a node publishes about itself and its modules.
  *
  * @param behind the running modules that do not use this cluster configuration yet
  * @param peers the cluster index of each mirror's other node, if known
@@ -41,66 +40,18 @@ public record MemberTable(
         maintenance = Map.copyOf(maintenance);
     }
 
-    /** The table of a node whose running modules all use this cluster configuration. */
-    public MemberTable(Confinfo confinfo, List<Module> modules) {
-        this(
-                confinfo, modules, Set.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of(),
+    /** What a node knows from its files alone. */
+    public static MemberTable of(
+            Confinfo confinfo,
+            List<Module> modules,
+            Map<String, Integer> peers,
+            Map<String, Integer> installed) {
+        return new MemberTable(
+                confinfo, modules, Set.of(), peers, installed, Map.of(), Map.of(), List.of(),
                 Map.of());
     }
 
-    public MemberTable behind(Set<String> names) {
-        return new MemberTable(
-                confinfo,
-                modules,
-                names,
-                peers,
-                installed,
-                conditions,
-                configVersions,
-                problems,
-                maintenance);
-    }
-
-    public MemberTable peers(Map<String, Integer> positions) {
-        return new MemberTable(
-                confinfo,
-                modules,
-                behind,
-                positions,
-                installed,
-                conditions,
-                configVersions,
-                problems,
-                maintenance);
-    }
-
-    public MemberTable installed(Map<String, Integer> ids) {
-        return new MemberTable(
-                confinfo,
-                modules,
-                behind,
-                peers,
-                ids,
-                conditions,
-                configVersions,
-                problems,
-                maintenance);
-    }
-
-    public MemberTable conditions(Map<String, String> current) {
-        return new MemberTable(
-                confinfo,
-                modules,
-                behind,
-                peers,
-                installed,
-                current,
-                configVersions,
-                problems,
-                maintenance);
-    }
-
-    public MemberTable configVersions(Map<String, Long> numbers) {
+    public MemberTable withConfigVersions(Map<String, Long> numbers) {
         return new MemberTable(
                 confinfo,
                 modules,
@@ -113,20 +64,12 @@ public record MemberTable(
                 maintenance);
     }
 
-    public MemberTable problems(List<Problem> open) {
-        return new MemberTable(
-                confinfo,
-                modules,
-                behind,
-                peers,
-                installed,
-                conditions,
-                configVersions,
-                open,
-                maintenance);
-    }
-
-    public MemberTable maintenance(Map<String, String> announced) {
+    /** With the components that change while the modules run. */
+    public MemberTable withState(
+            Set<String> behind,
+            Map<String, String> conditions,
+            List<Problem> problems,
+            Map<String, String> maintenance) {
         return new MemberTable(
                 confinfo,
                 modules,
@@ -136,7 +79,7 @@ public record MemberTable(
                 conditions,
                 configVersions,
                 problems,
-                announced);
+                maintenance);
     }
 
     /**

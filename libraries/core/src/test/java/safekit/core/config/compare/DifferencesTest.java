@@ -16,7 +16,7 @@ class DifferencesTest {
 
     private static MemberTable node(String name, MemberTable.Module... modules) {
         var confinfo = new MemberTable.Confinfo(name, "ab".repeat(32), 99, false);
-        return new MemberTable(confinfo, List.of(modules));
+        return MemberTable.of(confinfo, List.of(modules), Map.of(), Map.of());
     }
 
     private static MemberTable.Module web(int id, long date, Map<String, String> shared) {

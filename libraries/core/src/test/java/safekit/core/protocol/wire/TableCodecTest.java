@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import safekit.core.config.module.service.Mode;
@@ -193,11 +194,13 @@ class TableCodecTest {
         MemberTable.Module module = good.modules().getFirst();
         for (String name : List.of("\u001b[2J", "a b", "")) {
             var evil = new MemberTable.Module(name, Mode.FARM, 1, 0, module.signature());
-            assertRefused(new MemberTable(good.confinfo(), List.of(evil)), "module name is");
+            assertRefused(
+                    MemberTable.of(good.confinfo(), List.of(evil), Map.of(), Map.of()),
+                    "module name is");
         }
         assertRefused(withSettings(good, "\u001b[2J"), "control characters");
         var late = new MemberTable.Confinfo("node1", module.signature(), Long.MAX_VALUE, false);
-        assertRefused(new MemberTable(late, List.of()), "date is");
+        assertRefused(MemberTable.of(late, List.of(), Map.of(), Map.of()), "date is");
     }
 
     private static void assertRefused(MemberTable table, String sentence) {
@@ -220,15 +223,23 @@ class TableCodecTest {
     @Test
     void tables_of_earlier_versions_are_read() throws Refused, IOException {
         assertThat(stored("table-4.hex")).isEqualTo(table(new Random(5), 2));
-        MemberTable table = table(new Random(5), 2).configVersions(Map.of());
+        MemberTable table = table(new Random(5), 2).withConfigVersions(Map.of());
         assertThat(stored("table-3.hex")).isEqualTo(table);
-        assertThat(stored("table-1.hex")).isEqualTo(table.peers(Map.of()).conditions(Map.of()));
+        assertThat(stored("table-1.hex"))
+                .isEqualTo(
+                        MemberTable.of(table.confinfo(), table.modules(), Map.of(), Map.of())
+                                .withState(table.behind(), Map.of(), List.of(), Map.of()));
     }
 
     @Test
     void maintenance_announcements_round_trip() throws Refused {
         MemberTable table =
-                table(new Random(5), 2).maintenance(Map.of("db", "drained 7;on;1;2;caf\u00e9;"));
+                table(new Random(5), 2)
+                        .withState(
+                                Set.of(),
+                                Map.of(),
+                                List.of(),
+                                Map.of("db", "drained 7;on;1;2;caf\u00e9;"));
         assertThat(TableCodec.join("node1", TableCodec.split(table))).isEqualTo(table);
     }
 
@@ -245,7 +256,8 @@ class TableCodecTest {
                             .with(Impact.NOT_SERVING)
                             .fixedBy(step));
         }
-        MemberTable table = table(new Random(5), 2).problems(problems);
+        MemberTable table =
+                table(new Random(5), 2).withState(Set.of(), Map.of(), problems, Map.of());
         List<Problem> read = TableCodec.join("node1", TableCodec.split(table)).problems();
         assertThat(read).startsWith(problems.getLast(), problems.getFirst());
         assertThat(read)

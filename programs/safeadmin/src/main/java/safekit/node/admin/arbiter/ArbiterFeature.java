@@ -5,7 +5,6 @@ import safekit.api.catalog.CompareOperations;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.operation.Handlers;
-import safekit.node.admin.platform.operation.Handlers.Routing;
 import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.problem.ProblemBoard;
 
@@ -23,8 +22,6 @@ public record ArbiterFeature(ArbiterChange changes, ProblemBoard board) implemen
         handlers.add(CompareOperations.ARBITER, changes::compare);
         handlers.addAction(ArbiterOperations.REMOVE, changes::remove);
         handlers.addAction(ArbiterOperations.PROBE, _ -> {});
-        handlers.route(ArbiterOperations.ADD, Routing.CHANGES_BOTH_NODES);
-        handlers.route(ArbiterOperations.REMOVE, Routing.CHANGES_BOTH_NODES);
     }
 
     @Override

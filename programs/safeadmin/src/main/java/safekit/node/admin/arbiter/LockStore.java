@@ -31,7 +31,6 @@ import safekit.linux.file.DurableFile;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
-import safekit.node.admin.platform.operation.Handlers.Routing;
 import safekit.node.disk.InPlaceFile;
 import safekit.node.problem.ProblemBoard;
 
@@ -80,7 +79,6 @@ public final class LockStore {
     public void register(Handlers handlers, ProblemBoard board) {
         board.addSource("the arbiter's locks", this::problems);
         handlers.add(LockOperations.LOCK, this::answer);
-        handlers.route(LockOperations.LOCK, Routing.STAYS_CONNECTED);
         handlers.addAction(LockOperations.FORGET, call -> forget(call.module()));
     }
 

@@ -10,7 +10,6 @@ import safekit.node.admin.platform.link.LinkListener;
 import safekit.node.admin.platform.link.NodeNames;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
-import safekit.node.admin.platform.operation.Handlers.Routing;
 import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterChecks;
@@ -39,7 +38,6 @@ public final class ClusterFeature implements Feature {
         new ClusterHandlers(context, new LocalClusterChange(context)).register(handlers);
         new ClusterDraftHandlers(context).register(handlers);
         new TopologyHandlers(this, context.cluster(), listener).register(handlers);
-        handlers.route(ClusterOperations.RECEIVE, Routing.OPEN_TO_INVITER);
         handlers.guard(ClusterOperations.JOIN, _ -> store.beforeJoin());
     }
 

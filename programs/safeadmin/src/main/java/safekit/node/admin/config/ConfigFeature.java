@@ -67,7 +67,7 @@ public final class ConfigFeature implements Feature {
 
     @Override
     public MemberTable extend(MemberTable table) throws IOException {
-        return table.configVersions(receiver.versions().numbers());
+        return table.withConfigVersions(receiver.versions().numbers());
     }
 
     @Override

@@ -14,10 +14,10 @@ import safekit.api.CommandFailed;
 import safekit.api.catalog.ServiceOperations;
 import safekit.api.config.FileDigests;
 import safekit.core.config.module.ModuleConfig;
-import safekit.core.protocol.local.Refusal;
 import safekit.linux.file.FileTree;
 import safekit.linux.file.PinnedPath;
 import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.module.EditableFiles;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.PathAccount;
@@ -80,11 +80,8 @@ public record StandbyFiles(DaemonContext context) {
     public Optional<List<String>> differingIfKnown(String peer, List<String> items)
             throws IOException {
         try {
-            return Optional.of(differing(peer, items));
+            return NodeClient.ifKnown(() -> differing(peer, items));
         } catch (CommandFailed failed) {
-            if (Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
-                return Optional.empty();
-            }
             throw new IOException(failed.sentence(), failed);
         }
     }

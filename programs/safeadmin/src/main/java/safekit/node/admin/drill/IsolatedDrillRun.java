@@ -1,6 +1,7 @@
 package safekit.node.admin.drill;
 
 import static safekit.core.diagnostics.problem.Text.phrase;
+import static safekit.node.admin.platform.link.NodeClient.ifKnown;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,13 +16,13 @@ import safekit.core.ha.drill.IsolatedDrillFailure;
 import safekit.core.ha.drill.IsolatedDrillRecord;
 import safekit.core.ha.drill.PrimarySample;
 import safekit.core.ha.drill.SandboxFindings;
-import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.mount.MountOptions;
 import safekit.node.admin.drill.sandbox.Sandbox;
 import safekit.node.admin.drill.sandbox.SandboxFiles.Progress;
 import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.order.BackupWords;
@@ -99,17 +100,12 @@ final class IsolatedDrillRun {
     }
 
     private PrimarySample askPrimary() throws IOException {
+        var request = DrillOperations.SAMPLE.forModule(module());
+        NodeClient client = context.client();
         try {
-            return context.client()
-                    .ask(
-                            setup.primary(),
-                            DrillOperations.SAMPLE.forModule(module()),
-                            CATCH_UP_TIMEOUT)
-                    .sample();
+            return ifKnown(() -> client.ask(setup.primary(), request, CATCH_UP_TIMEOUT).sample())
+                    .orElse(PrimarySample.NONE);
         } catch (CommandFailed failed) {
-            if (Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
-                return PrimarySample.NONE;
-            }
             throw new IOException(failed.sentence(), failed);
         }
     }

@@ -69,12 +69,18 @@ public final class FilesFeature implements Feature {
                 .map(Path::of);
     }
 
-    /** The paths of a module's synced files; none if the peer's release does not install them. */
-    public Set<String> pathsOf(String module, String peer) throws IOException, CommandFailed {
+    /** The paths of a module's synced files. */
+    public Set<String> pathsOf(String module) throws IOException {
         Path store = storeOf(module).orElse(null);
-        return store == null || !transfer.sync(peer, module)
+        return store == null
                 ? Set.of()
                 : new FileStore(store, new CopyScript(context.home())).versions().keySet();
+    }
+
+    /** The same, but none if the peer's release does not install them. */
+    public Set<String> syncedWith(String module, String peer) throws IOException, CommandFailed {
+        Set<String> paths = pathsOf(module);
+        return paths.isEmpty() || transfer.sync(peer, module) ? paths : Set.of();
     }
 
     private List<Problem> syncAll() throws IOException {

@@ -15,7 +15,6 @@ import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
-import safekit.node.admin.platform.operation.Handlers.Routing;
 import safekit.node.admin.platform.table.ModuleConditions;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
@@ -62,7 +61,6 @@ public final class HealthFeature implements Feature {
     @Override
     public void register(Handlers handlers) {
         handlers.add(MonitoringOperations.HEALTHCHECK, this::healthcheck);
-        handlers.route(MonitoringOperations.HEALTHCHECK, Routing.JSON_WITH_BANNERS);
         handlers.add(MonitoringOperations.HEALTHCHECK_FACTS, this::collectFacts);
         handlers.add(MonitoringOperations.HEALTHCHECK_ACCOUNTS, this::lookUpAccounts);
     }

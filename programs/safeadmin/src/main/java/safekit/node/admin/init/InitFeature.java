@@ -31,7 +31,6 @@ import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
-import safekit.node.admin.platform.operation.Handlers.Routing;
 import safekit.node.disk.FileCounter;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.CollectedReports;
@@ -58,7 +57,6 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
         handlers.add(InitOperations.QUESTIONS, this::questions);
         handlers.add(InitOperations.VERIFY, this::verify);
         handlers.addAction(InitOperations.CHECK_HERE, this::check);
-        handlers.route(InitOperations.CHECK_HERE, Routing.OPEN_TO_INVITER);
         handlers.add(InitOperations.COUNT_DATA, this::countData);
         handlers.addAction(InitOperations.CREATE_DIRECTORY, InitFeature::createDirectory);
         handlers.addAction(InitOperations.CHECK_IDS, new EqualIds(context.home())::check);

@@ -39,7 +39,6 @@ import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
-import safekit.node.admin.platform.operation.Handlers.Routing;
 import safekit.node.admin.platform.table.LocalModules;
 import safekit.node.cluster.Cluster;
 import safekit.node.errd.Systemctl;
@@ -96,7 +95,6 @@ public final class StatusHandlers {
 
     public void register(Handlers handlers) {
         handlers.add(MonitoringOperations.STATUS, this::describe);
-        handlers.route(MonitoringOperations.STATUS, Routing.JSON_WITH_BANNERS);
         handlers.add(MonitoringOperations.STATUS_FAILOVER, this::estimateFailover);
         board.addSource("the status", this::dateProblems);
     }

@@ -180,7 +180,7 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
         bootStarts = new BootStarts(modules, supervisor, later, features);
 
         local = new LocalModules(modules, conditions, supervisor.calls());
-        listener = new LinkListener(this::answerHere, handlers);
+        listener = new LinkListener(this::answerHere);
         volumes = new VolumeWatch(modules, supervisor, bootStarts, proxies);
         store = new SharedEntries(home, new Peers.Linked(cluster, members, client));
 
@@ -402,10 +402,7 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
                                 SharedSettings.of(config, ModuleKey.ownId(module))));
             }
         }
-        var own =
-                new MemberTable(confinfo, table)
-                        .installed(modules.installed())
-                        .peers(pairs.peers());
+        var own = MemberTable.of(confinfo, table, pairs.peers(), modules.installed());
         for (Feature feature : features) {
             own = feature.extend(own);
         }

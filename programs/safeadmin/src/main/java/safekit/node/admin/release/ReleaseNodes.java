@@ -21,10 +21,6 @@ public record ReleaseNodes(DaemonContext context, String module, Call call) {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(50);
 
-    private interface Question<R> {
-        R ask(NodeClient client) throws IOException, CommandFailed;
-    }
-
     /**
      * Gives the record of init to the nodes that lack it, because any of them may be the last one.
      */
@@ -48,12 +44,15 @@ public record ReleaseNodes(DaemonContext context, String module, Call call) {
 
     ReleaseFacts facts(String node) throws CommandFailed {
         return ask(
-                node,
-                client -> client.ask(node, ReleaseOperations.FACTS.forModule(module), TIMEOUT));
+                node, () -> client().ask(node, ReleaseOperations.FACTS.forModule(module), TIMEOUT));
     }
 
     void switchOver(String node) throws CommandFailed {
-        ask(node, client -> client.ask(node, ControlOperations.SWAP.forModule(module), TIMEOUT));
+        ask(node, () -> client().ask(node, ControlOperations.SWAP.forModule(module), TIMEOUT));
+    }
+
+    private NodeClient client() {
+        return context.client().within(call);
     }
 
     /**
@@ -78,15 +77,15 @@ public record ReleaseNodes(DaemonContext context, String module, Call call) {
                                 && !(isRemote
                                         && grace.hasPassed()
                                         && context.members().isDown(node));
-        return ask(node, client -> client.askWhile(node, step, POLL, watch)).text();
+        return ask(node, () -> client().askWhile(node, step, POLL, watch)).text();
     }
 
-    private <R> R ask(String node, Question<R> question) throws CommandFailed {
+    private <R> R ask(String node, NodeClient.Question<R> question) throws CommandFailed {
         if (call.isCancelled()) {
             throw new CommandFailed(Code.CANCELLED, "the job was cancelled");
         }
         try {
-            return question.ask(context.client().within(call));
+            return question.ask();
         } catch (IOException | CommandFailed failed) {
             String reason = String.valueOf(failed.getMessage());
             throw Refusal.UNKNOWN_OPERATION.isIn(reason)

@@ -28,7 +28,6 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Severity;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.Member;
-import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
@@ -117,40 +116,27 @@ final class Fitness {
                 ReplicaOperations.PACKAGES
                         .arguments()
                         .with(ReplicaOperations.NAMES, List.copyOf(differing.keySet()));
-        try {
-            for (Fact fact :
-                    HealthFacts.parse(
-                            nodes.context()
-                                    .client()
-                                    .askText(
-                                            plan.node(),
-                                            NodeClient.request(query),
-                                            Nodes.QUERY_TIMEOUT))) {
-                if (fact instanceof Fact.InstalledPackage there) {
-                    differing.remove(there.name(), there.version());
-                }
+        NodeClient client = nodes.context().client();
+        String answer =
+                NodeClient.ifKnown(() -> client.run(plan.node(), query, Nodes.QUERY_TIMEOUT))
+                        .orElse(null);
+        if (answer == null) {
+            return Optional.empty();
+        }
+        for (Fact fact : HealthFacts.parse(answer)) {
+            if (fact instanceof Fact.InstalledPackage there) {
+                differing.remove(there.name(), there.version());
             }
-        } catch (CommandFailed failed) {
-            if (Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
-                return Optional.empty();
-            }
-            throw failed;
         }
         String names =
                 differing.keySet().stream()
                         .map(CommandText::shellWord)
                         .collect(Collectors.joining(" "));
+        Fix install = Fix.on(plan.node(), Packages.installer() + " install -y " + names);
+        Problem lacking = unfit(plan, "packages", phrase("replica.packages", names));
         return differing.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        unfit(plan, "packages", phrase("replica.packages", names))
-                                .fixedBy(
-                                        Fix.on(
-                                                        plan.node(),
-                                                        Packages.installer()
-                                                                + " install -y "
-                                                                + names)
-                                                .when("when.behind", plan.node())));
+                : Optional.of(lacking.fixedBy(install.when("when.behind", plan.node())));
     }
 
     /** On the replica. */

@@ -21,7 +21,7 @@ import safekit.core.ha.drill.Drill;
 import safekit.core.ha.drill.IsolatedDrillRecord;
 import safekit.core.replication.replica.DrillResult;
 import safekit.core.replication.replica.ReplicaPlan;
-import safekit.linux.concurrent.PeriodicTask;
+import safekit.linux.concurrent.Deadline;
 import safekit.node.admin.config.archive.History;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Call;
@@ -38,6 +38,7 @@ import safekit.node.local.Reporter;
  */
 record PointDrill(Site site) {
     private static final System.Logger LOG = System.getLogger(PointDrill.class.getName());
+    private static final Duration POLL = Duration.ofSeconds(1);
     private static final int MAX_TIMEOUT_SECONDS = 86_400;
 
     /** More than the replica needs to configure the module and to build the sandbox. */
@@ -100,19 +101,9 @@ record PointDrill(Site site) {
                                 !call.has(ReplicaOperations.AT)
                                         && !call.has(ReplicaOperations.POINT))
                         .with(Common.USER, call.author());
-        var end = NodeClient.after(OVERHEAD.plusSeconds(call.get(ReplicaOperations.TIMEOUT)));
-        try (var watch =
-                new PeriodicTask(
-                        "replica drill",
-                        Duration.ofSeconds(1),
-                        () -> {
-                            if (call.isAbandoned()) {
-                                end.complete(null);
-                            }
-                        })) {
-            watch.start();
-            return site.nodes().context().client().within(call).ask(node, request, end);
-        }
+        var end = Deadline.after(OVERHEAD.plusSeconds(call.get(ReplicaOperations.TIMEOUT)));
+        NodeClient client = site.nodes().context().client().within(call);
+        return client.askWhile(node, request, POLL, () -> !call.isAbandoned() && !end.hasPassed());
     }
 
     private static Arguments<DrillReply> withOptions(Arguments<DrillReply> request, Call call) {
@@ -182,18 +173,11 @@ record PointDrill(Site site) {
     /** Runs the configured site module on the files of a pin. */
     DrillReply run(ReplicaPlan plan, PointStore.Pin pin, Arguments<DrillReply> request, Call call)
             throws IOException, CommandFailed {
-        DrillReply reply =
-                site.nodes()
-                        .context()
-                        .handlers()
-                        .invoke(
-                                request.with(DrillOperations.VALUE, pin.tree().toString())
-                                        .with(
-                                                DrillOperations.MOUNT_OPTIONS,
-                                                Json.write(
-                                                        site.replicas()
-                                                                .mountOptions(plan.module()))),
-                                call);
+        String options = Json.write(site.replicas().mountOptions(plan.module()));
+        Arguments<DrillReply> onCopy =
+                request.with(DrillOperations.VALUE, pin.tree().toString())
+                        .with(DrillOperations.MOUNT_OPTIONS, options);
+        DrillReply reply = site.nodes().context().handlers().invoke(onCopy, call);
         IsolatedDrillRecord result = reply.sandbox();
         if (result != null && result.drill().outcome() != Drill.Outcome.PASSED) {
             LOG.log(

@@ -27,7 +27,6 @@ import safekit.core.protocol.wire.ClusterKey;
 import safekit.node.admin.platform.link.LinkServer;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Call;
-import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterFiles;
@@ -56,7 +55,7 @@ class ClusterDeliveryTest {
 
     @BeforeEach
     void listen() throws IOException {
-        var server = new LinkServer(0, ClusterKey.of(KEY), this::atNode2, new Handlers());
+        var server = new LinkServer(0, ClusterKey.of(KEY), this::atNode2);
         while (server.port() <= 0) {
             Thread.onSpinWait();
         }

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import safekit.core.config.init.ServiceDescription;
 import safekit.linux.file.FileTree;
-import safekit.linux.mount.MountTable;
 import safekit.node.admin.platform.module.ServiceTemplate;
 import safekit.node.home.Home;
 
@@ -46,8 +45,7 @@ class FileSurveyTest {
     @BeforeEach
     void requireDisk() throws IOException {
         Assumptions.assumeTrue(
-                CoverageMonitor.isDisk(MountTable.read().containing(top)),
-                "/var/lib is not on a local disk");
+                new NodeFiles().isOnDisk(top.toString()), "/var/lib is not on a local disk");
     }
 
     private static Path give(Path file) throws IOException {

@@ -5,11 +5,11 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Locale;
 import org.apache.commons.codec.digest.DigestUtils;
+import safekit.api.Operation.Trait;
+import safekit.api.catalog.Catalog;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.wire.ClusterKey;
 import safekit.linux.concurrent.Deadline;
-import safekit.node.admin.platform.operation.Handlers;
-import safekit.node.admin.platform.operation.Handlers.Routing;
 import safekit.node.cluster.OwnNode;
 import safekit.node.local.Answer;
 
@@ -39,14 +39,12 @@ final class Invitation implements Answer.Handler {
     private final String code;
     private final Deadline expiry;
     private final Answer.Handler here;
-    private final Handlers handlers;
 
     /**
      * @param here runs a command on this node
      * @param valid how long the code is good
      */
-    Invitation(Answer.Handler here, Handlers handlers, Duration valid) {
-        this.handlers = handlers;
+    Invitation(Answer.Handler here, Duration valid) {
         this.here = here;
         expiry = Deadline.after(valid);
         var random = new SecureRandom();
@@ -85,7 +83,7 @@ final class Invitation implements Answer.Handler {
             }
             return 0;
         }
-        if (!handlers.has(operation, Routing.OPEN_TO_INVITER)) {
+        if (!Catalog.is(operation, Trait.OPEN_TO_INVITER)) {
             answer.error(NOT_ALLOWED);
             return 1;
         }

@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.protocol.wire.ClusterKey;
-import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.cluster.Cluster;
 import safekit.node.local.Answer;
 
@@ -16,16 +15,14 @@ import safekit.node.local.Answer;
  */
 public final class LinkListener implements AutoCloseable {
     private final Answer.Handler here;
-    private final Handlers handlers;
     private boolean inCluster;
     private @Nullable LinkServer server;
 
     /**
      * @param here runs a request on this node
      */
-    public LinkListener(Answer.Handler here, Handlers handlers) {
+    public LinkListener(Answer.Handler here) {
         this.here = here;
-        this.handlers = handlers;
     }
 
     /** From now on this is the cluster; null when there is none. */
@@ -39,7 +36,7 @@ public final class LinkListener implements AutoCloseable {
         close();
         byte[] key = to == null ? null : to.key().bytes();
         if (to != null && key != null) {
-            server = new LinkServer(to.config().port(), ClusterKey.of(key), here, handlers);
+            server = new LinkServer(to.config().port(), ClusterKey.of(key), here);
         }
     }
 
@@ -55,10 +52,8 @@ public final class LinkListener implements AutoCloseable {
                     .advise("run this command on the new node");
         }
         close();
-        var invitation = new Invitation(here, handlers, validity);
-        server =
-                new LinkServer(
-                        Invitation.PORT, Invitation.key(invitation.code()), invitation, handlers);
+        var invitation = new Invitation(here, validity);
+        server = new LinkServer(Invitation.PORT, Invitation.key(invitation.code()), invitation);
         return invitation.code();
     }
 

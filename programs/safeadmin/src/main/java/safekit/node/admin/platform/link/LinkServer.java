@@ -11,14 +11,14 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import safekit.api.Operation.Trait;
+import safekit.api.catalog.Catalog;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.wire.ClusterKey;
 import safekit.linux.concurrent.Interrupts;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
-import safekit.node.admin.platform.operation.Handlers;
-import safekit.node.admin.platform.operation.Handlers.Routing;
 import safekit.node.local.Answer;
 import safekit.node.local.LinkConnection;
 import safekit.node.local.RequestLoop;
@@ -52,7 +52,6 @@ public final class LinkServer implements AutoCloseable {
     private final InetSocketAddress address;
     private final ClusterKey key;
     private final Answer.Handler handler;
-    private final Handlers operations;
     private final Semaphore free = new Semaphore(MAX_SERVED);
     private final PendingCallers pending = new PendingCallers(MAX_PENDING);
     private final Duration toAuthenticate;
@@ -61,23 +60,16 @@ public final class LinkServer implements AutoCloseable {
     private final Thread accepting;
 
     /** Begins to listen. While the port is taken, it tries again each second. */
-    public LinkServer(int port, ClusterKey key, Answer.Handler handler, Handlers operations)
-            throws IOException {
-        this(port, key, handler, operations, TO_AUTHENTICATE);
+    public LinkServer(int port, ClusterKey key, Answer.Handler handler) throws IOException {
+        this(port, key, handler, TO_AUTHENTICATE);
     }
 
-    LinkServer(
-            int port,
-            ClusterKey key,
-            Answer.Handler handler,
-            Handlers operations,
-            Duration toAuthenticate)
+    LinkServer(int port, ClusterKey key, Answer.Handler handler, Duration toAuthenticate)
             throws IOException {
         this.toAuthenticate = toAuthenticate;
         this.address = new InetSocketAddress(port);
         this.key = key;
         this.handler = handler;
-        this.operations = operations;
         listener = ServerSocketChannel.open();
         accepting = Threads.start("accept nodes", this::listen);
     }
@@ -183,8 +175,7 @@ public final class LinkServer implements AutoCloseable {
                 (request, answer) -> {
                     user.set(request.user()); // Permission checks use the remote user's identity.
                     if (!request.arguments().isEmpty()
-                            && operations.has(
-                                    request.arguments().getFirst(), Routing.STAYS_CONNECTED)) {
+                            && Catalog.is(request.arguments().getFirst(), Trait.STAYS_CONNECTED)) {
                         uncount.run();
                     }
                     return answerInTime(request, connected, answer);

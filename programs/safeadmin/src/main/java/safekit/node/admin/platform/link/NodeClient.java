@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -89,18 +90,27 @@ public record NodeClient(
         return askText(node, sender.apply(step), new CompletableFuture<>());
     }
 
-    /** Returns false if the node runs an earlier release that lacks the operation. */
-    public boolean runIfKnown(String node, Arguments<?> step, Duration timeout)
-            throws IOException, CommandFailed {
+    /** A request to one node, for {@link #ifKnown}. */
+    public interface Question<R> {
+        R ask() throws IOException, CommandFailed;
+    }
+
+    /** Empty if the node runs an earlier release that lacks the operation. */
+    public static <R> Optional<R> ifKnown(Question<R> question) throws IOException, CommandFailed {
         try {
-            String _ = run(node, step, timeout);
-            return true;
+            return Optional.of(question.ask());
         } catch (CommandFailed failed) {
             if (Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
-                return false;
+                return Optional.empty();
             }
             throw failed;
         }
+    }
+
+    /** Returns false if the node lacks the operation. */
+    public boolean runIfKnown(String node, Arguments<?> step, Duration timeout)
+            throws IOException, CommandFailed {
+        return ifKnown(() -> run(node, step, timeout)).isPresent();
     }
 
     /**

@@ -8,6 +8,7 @@ import safekit.api.Caller;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Operation;
+import safekit.api.Operation.Trait;
 import safekit.api.Role;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Arbiter;
@@ -16,7 +17,6 @@ import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Dispatcher;
 import safekit.node.admin.platform.operation.Handlers;
-import safekit.node.admin.platform.operation.Handlers.Routing;
 import safekit.node.admin.platform.table.KnownNodes;
 import safekit.node.cluster.Cluster;
 import safekit.node.local.Answer;
@@ -44,13 +44,13 @@ public record NodeForwarder(NodeClient client, Handlers handlers, KnownNodes kno
             throw CommandFailed.invalid(name + " does not end, so it follows one node only")
                     .advise("%s", "safekit -H %s %s".formatted(nodes.getFirst(), name));
         }
-        if (handlers.has(name, Routing.CHANGES_BOTH_NODES) && nodes.size() > 1) {
+        if (call.operation().is(Trait.CHANGES_BOTH_NODES) && nodes.size() > 1) {
             throw CommandFailed.invalid(name + " changes both nodes of the mirror by itself")
                     .advise("run it on one of them, without -H");
         }
         boolean json =
                 call.get(Common.OUTPUT).equals("json")
-                        && !handlers.has(name, Routing.JSON_WITH_BANNERS);
+                        && !call.operation().is(Trait.JSON_WITH_BANNERS);
         Role role = call.caller().role();
         Arguments<?> forwarded =
                 call.arguments()

@@ -2,11 +2,9 @@ package safekit.node.admin.platform.operation;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import safekit.api.Arguments;
 import safekit.api.Changed;
@@ -25,19 +23,6 @@ public final class Handlers {
     private final Map<String, List<Handler.Action>> guards = new HashMap<>();
     private final Map<String, Handler.Action> forwardingGuards = new HashMap<>();
     private final List<Handler.Action> preconditions = new ArrayList<>();
-    private final Map<String, Set<Routing>> routings = new HashMap<>();
-
-    /** How the links between nodes treat an operation differently from the others. */
-    public enum Routing {
-        /** Refused with several nodes in {@code -H}, which would refuse each other's delivery. */
-        CHANGES_BOTH_NODES,
-        /** With {@code -H}, released versions print a banner before each node's JSON. */
-        JSON_WITH_BANNERS,
-        /** Its clients stay connected, so they do not count towards the limit of connections. */
-        STAYS_CONNECTED,
-        /** A node that is in no cluster yet runs it for whoever knows its invitation code. */
-        OPEN_TO_INVITER
-    }
 
     /** A handler of any kind. A stream emits its items and returns {@link Done}. */
     private interface Entry {
@@ -89,14 +74,6 @@ public final class Handlers {
     /** Lets an operation be forwarded to other nodes only if this check does not fail. */
     public void guardForwarding(Operation<?> operation, Handler.Action check) {
         forwardingGuards.put(operation.name(), check);
-    }
-
-    public void route(Operation<?> operation, Routing routing) {
-        routings.computeIfAbsent(operation.name(), _ -> EnumSet.noneOf(Routing.class)).add(routing);
-    }
-
-    public boolean has(String operation, Routing routing) {
-        return routings.getOrDefault(operation, Set.of()).contains(routing);
     }
 
     /** Adds a check that each requested action must pass before its job starts. */

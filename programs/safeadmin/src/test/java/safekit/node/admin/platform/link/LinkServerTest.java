@@ -23,7 +23,6 @@ import safekit.core.protocol.local.LocalCodec;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.wire.ClusterKey;
 import safekit.core.protocol.wire.KeyExchange;
-import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.local.LinkConnection;
 
 /** Callers that have not authenticated yet cannot keep other nodes from sending commands. */
@@ -37,7 +36,7 @@ class LinkServerTest {
     private int port;
 
     private void listen(Duration toAuthenticate) throws IOException {
-        var server = new LinkServer(0, KEY, (_, _) -> EXIT, new Handlers(), toAuthenticate);
+        var server = new LinkServer(0, KEY, (_, _) -> EXIT, toAuthenticate);
         opened.add(server);
         while (server.port() <= 0) {
             Thread.onSpinWait();

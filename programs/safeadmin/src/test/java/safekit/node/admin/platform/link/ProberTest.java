@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import safekit.api.cluster.NodeProbe;
 import safekit.api.cluster.NodeProbe.Outcome;
 import safekit.core.protocol.wire.ClusterKey;
-import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.cluster.OwnNode;
 import safekit.node.local.Answer;
 
@@ -25,7 +24,7 @@ class ProberTest {
     private static final Answer.Handler REFUSING = (_, _) -> 1;
 
     private static LinkServer listen(ClusterKey key, Answer.Handler handler) throws IOException {
-        var server = new LinkServer(0, key, handler, new Handlers());
+        var server = new LinkServer(0, key, handler);
         while (server.port() <= 0) {
             Thread.onSpinWait();
         }
@@ -44,7 +43,7 @@ class ProberTest {
 
     @Test
     void only_the_code_reveals_an_invited_node_and_it_stays_valid() throws IOException {
-        var invitation = new Invitation(REFUSING, new Handlers(), Duration.ofHours(1));
+        var invitation = new Invitation(REFUSING, Duration.ofHours(1));
         try (LinkServer node = listen(Invitation.key(invitation.code()), invitation)) {
             for (String wrong : new String[] {"", "AAAA-AAAA-AAAA-AAAA"}) {
                 NodeProbe found = Prober.asInvited(HERE, node.port(), wrong);
@@ -61,8 +60,8 @@ class ProberTest {
 
     @Test
     void neither_an_expired_nor_an_empty_code_is_accepted() throws IOException {
-        var expired = new Invitation(REFUSING, new Handlers(), Duration.ZERO);
-        var open = new Invitation(REFUSING, new Handlers(), Duration.ofHours(1));
+        var expired = new Invitation(REFUSING, Duration.ZERO);
+        var open = new Invitation(REFUSING, Duration.ofHours(1));
         try (LinkServer late = listen(Invitation.key(expired.code()), expired);
                 LinkServer withoutCode = listen(Invitation.key(""), open)) {
             NodeProbe found = Prober.asInvited(HERE, late.port(), expired.code());

@@ -29,7 +29,6 @@ import safekit.core.protocol.local.LocalMessage;
 import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.wire.ClusterKey;
-import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterFiles;
 import safekit.node.home.Home;
@@ -73,7 +72,7 @@ class SeveralNodesTest {
 
     @BeforeEach
     void listen() throws IOException {
-        server = new LinkServer(0, ClusterKey.of(KEY), this::atNode2, new Handlers());
+        server = new LinkServer(0, ClusterKey.of(KEY), this::atNode2);
         while (port() <= 0) {
             Thread.onSpinWait();
         }

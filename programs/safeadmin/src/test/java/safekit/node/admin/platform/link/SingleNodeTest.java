@@ -44,10 +44,7 @@ class SingleNodeTest implements MessageChannel {
     private volatile Answer.Handler node2 = (_, _) -> 0;
     private final LinkServer server =
             new LinkServer(
-                    0,
-                    ClusterKey.of(KEY),
-                    (request, answer) -> node2.answer(request, answer),
-                    new Handlers());
+                    0, ClusterKey.of(KEY), (request, answer) -> node2.answer(request, answer));
     private final NodeSession.Opener sessions;
 
     SingleNodeTest() throws IOException, CommandFailed {
