@@ -187,6 +187,11 @@ class ImageTest extends OnTwoNodes {
                                         .formatted(IMAGE)))
                 .isEqualTo(loser.name() + "\n");
         loser.order("quarantine", "purge", id);
+
+        // It refused all writes from the moment it stepped down, also those of its cache.
+        awaitStatus(loser, "safekit acknowledge IMAGE_WRITES_LOST");
+        loser.order("acknowledge", "IMAGE_WRITES_LOST", "--reason", "checked");
+        awaitStatus(loser, "All is well");
     }
 
     @Test
