@@ -7,6 +7,7 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -148,7 +149,11 @@ class NotificationsTest extends OnTwoNodes {
         node2.killDaemon();
         node2.boot();
         node2.order("printe", "line-3");
-        await("all are queued", () -> health("ops").get(0).get("pending").asInt() == 3);
+        await(
+                "all are queued",
+                () ->
+                        attempt(node2, "grep -rq line-3 var/notifications && sync -f var")
+                                .succeeded());
         node2.host().powerOff();
         pair.whole();
         node2.order("printe", "line-4");
@@ -157,9 +162,14 @@ class NotificationsTest extends OnTwoNodes {
         await(
                 "the first and the last line have arrived",
                 () -> textAfter(seen).contains("line-1") && textAfter(seen).contains("line-4"));
-        assertThat(Pattern.compile("line-\\d").matcher(textAfter(seen)).results())
-                .map(found -> found.group())
-                .containsExactly("line-1", "line-2", "line-3", "line-4");
+        // A crash between queueing an event and storing the log's position repeats that event.
+        assertThat(
+                        Pattern.compile("line-(\\d)")
+                                .matcher(textAfter(seen))
+                                .results()
+                                .map(found -> found.group(1))
+                                .collect(Collectors.joining()))
+                .matches("122?33?4");
         await("the problem ends", () -> !node1.safekit("status").out().contains("target ops"));
     }
 
