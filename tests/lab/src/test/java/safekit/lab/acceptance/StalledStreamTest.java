@@ -57,14 +57,9 @@ class StalledStreamTest extends OnTwoNodes {
             LocalDateTime cut = LocalDateTime.now(ZoneId.systemDefault());
             pair.lab().cut(onPrivateLan(Cut.Traffic.ALL));
             client.awaitProgress(PROGRESS);
-            String told =
+            awaitOnEitherNode(
                     "<node> is heard, but nothing comes from it on the replication network."
-                            + " Test the network <how>";
-            // Both nodes wait equally long, and the first one ends the pair.
-            Await.until(
-                    "the node that notices it says so",
-                    PROGRESS,
-                    () -> pair.nodes().stream().anyMatch(node -> !node.messages(told).isEmpty()));
+                            + " Test the network <how>");
             node1.logged("Local state ALONE Ready");
             LocalDateTime alone = node1.times("Local state ALONE Ready").getLast();
             assertThat(Duration.between(cut, alone)).isLessThan(Duration.ofSeconds(LOCK_SECONDS));
@@ -80,17 +75,25 @@ class StalledStreamTest extends OnTwoNodes {
         pair.paired();
         node2.stop().becomes("STOP NotReady");
         node1.sh("head -c 300000 /dev/urandom >replicated/much0").orThrow();
-        node2.mark();
+        pair.mark();
         pair.lab().cut(onPrivateLan(Cut.Traffic.LARGE));
         node2.start();
-        node2.logged(
-                "node1 is heard, but its replication stream brings nothing any more."
+        awaitOnEitherNode(
+                "<node> is heard, but its replication stream brings nothing any more."
                         + " Test the network with packets as large as <interface> sends them:"
                         + " ping -M do -s 1472 <address>");
         pair.lab().heal();
         pair.converges();
         node1.sh("rm -f replicated/much0").orThrow();
         pair.becomesEqual();
+    }
+
+    /** Both nodes wait equally long, and the first one ends the session. */
+    private void awaitOnEitherNode(String message) {
+        Await.until(
+                "the node that notices it says so",
+                PROGRESS,
+                () -> pair.nodes().stream().anyMatch(node -> !node.messages(message).isEmpty()));
     }
 
     private static List<Cut> onPrivateLan(Cut.Traffic traffic) {
