@@ -152,6 +152,9 @@ final class ArbiterLockState extends Component {
             setResource(Protection.ARBITER_STATE, state, HEART);
         }
         String holder = down || answer == null ? Resources.UNKNOWN : answer.shown();
+        if (holder.equals(LockAnswer.FREE) && !node.agreement.isConfirmedByBoth()) {
+            holder = LockAnswer.UNCONFIRMED; // A failover would still be refused.
+        }
         if (!holder.equals(reportedLock)) {
             reportedLock = holder;
             setResource(Protection.ARBITER_LOCK, holder, HEART);

@@ -34,6 +34,16 @@ final class ProtectionAgreement extends Component {
                 && obeys(SafetyRule.PROTECTION_IS_CONFIRMED);
     }
 
+    /** Whether neither node is unconfirmed, as far as the peer's last heartbeat shows. */
+    boolean isConfirmedByBoth() {
+        return !isUnconfirmed()
+                && !node.detector.peerIs(peer -> isPending(peer.generation().protection()));
+    }
+
+    private boolean isPending(StoredProtection peer) {
+        return peer.isKnown() && (!peer.confirmed() || peer.id() != stored().id());
+    }
+
     /** After each step: stores a changed protection, and whether this node is a candidate. */
     void review() {
         boolean paired =

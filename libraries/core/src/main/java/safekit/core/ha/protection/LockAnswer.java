@@ -11,6 +11,9 @@ package safekit.core.ha.protection;
  * @param steps the most steps of this node that the arbiter knows of; 0 from an older release
  */
 public record LockAnswer(long epoch, long request, Hold own, Hold peer, long highest, long steps) {
+    public static final String FREE = "free";
+    public static final String UNCONFIRMED = "unconfirmed";
+
     /** Whether {@link #request} has got the lock. */
     public boolean grants() {
         return request != 0 && own == Hold.HELD;
@@ -19,11 +22,11 @@ public record LockAnswer(long epoch, long request, Hold own, Hold peer, long hig
     /** The value of the resource {@link Protection#ARBITER_LOCK}. */
     public String shown() {
         if (own == Hold.UNKNOWN || peer == Hold.UNKNOWN) {
-            return "unconfirmed";
+            return UNCONFIRMED;
         }
         if (own == Hold.HELD) {
             return "local";
         }
-        return peer == Hold.HELD ? "remote" : "free";
+        return peer == Hold.HELD ? "remote" : FREE;
     }
 }
