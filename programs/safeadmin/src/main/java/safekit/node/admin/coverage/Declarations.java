@@ -62,7 +62,9 @@ public record Declarations(List<SystemdUnit> units) {
                             .flatMap(
                                     name ->
                                             Stream.of(
-                                                    USUAL_PATHS.replace("NAME", name).split(" ")));
+                                                    USUAL_PATHS
+                                                            .replace("NAME", name)
+                                                            .split(" ", -1)));
             case OPEN_FOR_WRITING, ABOVE_OPEN_FILE -> Stream.empty();
         };
     }

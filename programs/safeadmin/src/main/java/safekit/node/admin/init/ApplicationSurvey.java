@@ -129,7 +129,9 @@ final class ApplicationSurvey {
         List<String> synced =
                 rest.stream()
                         .filter(each -> new File(each).length() <= SyncedFile.MAX_BYTES)
-                        .sorted(settingsFirst.thenComparing(each -> Path.of(each).getNameCount()))
+                        .sorted(
+                                settingsFirst.thenComparingInt(
+                                        each -> Path.of(each).getNameCount()))
                         .limit(MAX_SYNCED)
                         .sorted()
                         .toList();
