@@ -43,10 +43,18 @@ class ImageTest extends OnTwoNodes {
     }
 
     private static void awaitStatus(Node node, String text) {
-        Await.until(
-                "status says " + text,
-                PROGRESS,
-                () -> node.safekit("status", "-v").out().replaceAll("\\s+", " ").contains(text));
+        try {
+            Await.until(
+                    "status says " + text,
+                    PROGRESS,
+                    () ->
+                            node.safekit("status", "-v")
+                                    .out()
+                                    .replaceAll("\\s+", " ")
+                                    .contains(text));
+        } catch (AssertionError timeout) {
+            throw new AssertionError(node.safekit("status", "-v").out(), timeout);
+        }
     }
 
     /**
@@ -189,7 +197,7 @@ class ImageTest extends OnTwoNodes {
         loser.order("quarantine", "purge", id);
 
         // It refused all writes from the moment it stepped down, also those of its cache.
-        awaitStatus(loser, "safekit acknowledge IMAGE_WRITES_LOST");
+        awaitStatus(loser, "on " + loser.name() + " that were not synced");
         loser.order("acknowledge", "IMAGE_WRITES_LOST", "--reason", "checked");
         awaitStatus(loser, "All is well");
     }
