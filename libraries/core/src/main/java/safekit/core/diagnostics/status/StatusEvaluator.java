@@ -211,8 +211,11 @@ public final class StatusEvaluator {
         for (Member member : members) {
             for (Problem each : member.problems()) {
                 Problem problem = each.reportedBy(member.node());
+                // Acknowledgements of several warnings with one code differ only in their subject.
+                String covered =
+                        problem.code() == ProblemCode.ACKNOWLEDGED ? problem.subject().item() : "";
                 distinct.merge(
-                        List.of(problem.module(), problem.what(), problem.cause()),
+                        List.of(problem.module(), problem.what(), problem.cause(), covered),
                         problem,
                         (first, next) -> member.node().equals(self) ? next : first);
             }

@@ -10,7 +10,9 @@ import safekit.core.base.Substate;
 import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.core.diagnostics.problem.Severity;
 import safekit.core.diagnostics.problem.Text;
+import safekit.core.replication.volume.ImageProblems;
 
 /** Which problem explains which, and what counts as expected. */
 class VerdictTest {
@@ -57,6 +59,24 @@ class VerdictTest {
                                 stopped(Condition.Copy.OLD),
                                 Acknowledgement.of(warning, "root", "known", 1, "noon")));
         assertThat(verdict.causeOf(verdict.problems().getFirst())).contains(warning);
+    }
+
+    @Test
+    void one_command_acknowledges_the_same_warning_on_both_nodes() {
+        Problem lost = new ImageProblems("db", "/srv/db").writesLost("noon", "EIO");
+        Problem[] ofNode2 = {
+            lost,
+            Acknowledgement.of(lost.reportedBy("node1"), "root", "known", 1, "noon"),
+            Acknowledgement.of(lost.reportedBy("node2"), "root", "known", 1, "noon")
+        };
+        Verdict verdict =
+                judge(
+                        member("node1", running(ModuleState.PRIM, Substate.Ready), lost),
+                        member("node2", running(ModuleState.SECOND, Substate.Ready), ofNode2));
+        assertThat(verdict.problems())
+                .filteredOn(each -> each.code() == ProblemCode.IMAGE_WRITES_LOST)
+                .map(Problem::severity)
+                .containsExactly(Severity.NOTICE, Severity.NOTICE);
     }
 
     @Test
