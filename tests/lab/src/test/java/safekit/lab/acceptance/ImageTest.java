@@ -154,7 +154,10 @@ class ImageTest extends OnTwoNodes {
         pair.paired();
         assertThat(node1.sh("cat /dev/zero >replicated/filler").err()).contains("No space");
         awaitStatus(node2, "safekit image grow 240M");
-        assertThat(node2.attempt("healthcheck").out()).contains("safekit image grow 240M");
+        Await.until(
+                "the health check has it too",
+                PROGRESS,
+                () -> node2.attempt("healthcheck").out().contains("safekit image grow 240M"));
         sh(
                 node1,
                 "sync -f replicated; rm replicated/filler; sync -f replicated; fstrim replicated");

@@ -230,6 +230,12 @@ class GatewayRequestTest {
         }
         assertThat(root.code("job show", id)).isEqualTo("OK");
         assertThat(root.code("job cancel", id)).isEqualTo("OK");
+
+        // A request that is authenticated after the test would write the account files again.
+        swapMayEnd.release(1000);
+        for (LocalConnection each : open) {
+            var _ = WebClient.reply(each);
+        }
     }
 
     @Test
