@@ -21,7 +21,12 @@ import safekit.lab.product.NotesModule;
 class DrillTest extends OnTwoNodes {
     private static final String RESTORED =
             "The drill ended in the initial roles: node1 primary, node2 secondary.";
-    private static final String TIMEOUT = "" + Await.patient(Duration.ofSeconds(10)).toSeconds();
+
+    /**
+     * A failing drill waits for all of its timeout, in which the whole switchover must fit on a
+     * busy machine.
+     */
+    private static final String TIMEOUT = "" + Await.patient(Duration.ofSeconds(30)).toSeconds();
 
     DrillTest() {
         super(NotesModule.quick());
@@ -176,12 +181,12 @@ class DrillTest extends OnTwoNodes {
     }
 
     private String fails(String... options) {
+        var command = Stream.of("safekit/safekit", "drill", "-m", "notes", "--yes", "-t", TIMEOUT);
         Outcome drill =
-                node1.attempt(
-                        Stream.concat(
-                                        Stream.of("drill", "--yes", "-t", TIMEOUT),
-                                        Stream.of(options))
-                                .toArray(String[]::new));
+                node1.host()
+                        .exec(
+                                Await.patient(Drills.RECOVERY),
+                                Stream.concat(command, Stream.of(options)).toArray(String[]::new));
         System.out.println(drill);
         assertThat(drill.toString()).contains("ended with 1", ": failed", RESTORED);
         sql("select 1").orThrow();
