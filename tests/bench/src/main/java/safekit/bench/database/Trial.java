@@ -2,13 +2,13 @@ package safekit.bench.database;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import safekit.bench.figures.Figure;
 import safekit.bench.figures.Report;
+import safekit.bench.network.DelayedLink;
 import safekit.bench.outage.DatabaseCluster;
 import safekit.bench.outage.Disruptions;
 import safekit.bench.outage.Disruptions.Kind;
@@ -21,30 +21,26 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 import safekit.lab.product.Pair;
 
-/** Runs a workload against one target, on three new hosts. The third one runs the clients. */
+/**
+ * Runs one round of a workload against one target, on three new hosts. The third one runs the
+ * clients.
+ */
 public final class Trial implements AutoCloseable {
-    public static final String PLAIN = "plain";
-    public static final String STANDBY = "standby";
-    public static final String SAFEKIT = "safekit";
     public static final int MEMORY_GIB = 3;
     public static final int RECOVERY_TARGET_SECONDS = 5;
     private static final Duration DEADLINE = Duration.ofHours(2);
 
     private final Workload workload;
     private final Engine engine;
-    private final String target;
+    private final Target target;
     private final Report report;
-    private final Map<String, List<Double>> baselines;
+    private final Samples samples;
     private final Pair pair;
     private @Nullable DatabaseCluster cluster;
     private Node primary;
 
-    /**
-     * @param baselines the samples of the plain disk by figure, which its trial fills in
-     */
-    public Trial(
-            Workload workload, String target, Report report, Map<String, List<Double>> baselines) {
-        this.baselines = baselines;
+    public Trial(Workload workload, Target target, Report report, Samples samples) {
+        this.samples = samples;
         this.workload = workload;
         this.engine = workload.engine();
         this.target = target;
@@ -59,16 +55,20 @@ public final class Trial implements AutoCloseable {
         primary = pair.node1();
     }
 
-    /** Starts the server, and measures the bulk load. */
-    public void load() {
+    /** Starts the server. */
+    public void start() {
         pair.nodes().forEach(node -> node.sh("mkdir -m 1777 sort").orThrow());
         switch (target) {
-            case SAFEKIT ->
+            case SAFEKIT, WRITE_THROUGH, IMAGE ->
                     cluster =
                             new SafeKitCluster(
-                                    pair, engine.template(), engine.process(), engine.create());
+                                    pair,
+                                    engine.template(),
+                                    engine.process(),
+                                    engine.create(),
+                                    target.edit());
             case STANDBY -> cluster = new PatroniCluster(pair, PostgresEngine.SETTINGS);
-            default -> {
+            case PLAIN -> {
                 Stream.of(pair.node1(), pair.node2(), pair.arbiter()).forEach(Node::endDaemon);
                 primary.sh(engine.create() + "\nsync -f .").orThrow();
                 launch(primary, engine.start());
@@ -76,6 +76,19 @@ public final class Trial implements AutoCloseable {
         }
         restoreRedundancy();
         awaitServer();
+    }
+
+    /** Adds 1 ms to the round trip, and makes checkpoints frequent. Only for SafeKit. */
+    public void addDelayAndCheckpoints() {
+        var safekit = (SafeKitCluster) Objects.requireNonNull(cluster);
+        safekit.setRecoveryTarget(RECOVERY_TARGET_SECONDS);
+        safekit.switchOver(safekit.restoreRedundancy()); // The delay is on node1.
+        restoreRedundancy();
+        awaitServer();
+        new DelayedLink(pair).enable(DelayedLink.NEAR);
+    }
+
+    public void measureLoad() {
         long start = Moment.now();
         report.remark(
                 client(engine.load(workload.scale()))
@@ -85,20 +98,21 @@ public final class Trial implements AutoCloseable {
                         .filter(line -> line.startsWith("done"))
                         .findFirst()
                         .orElse("loaded"));
-        add("load", "ms", List.of(Moment.millis(start, Moment.now())));
+        add("load", "ms", Moment.millis(start, Moment.now()));
     }
 
-    public void measureThroughput() {
+    /** Warms the caches. */
+    public void scan() {
         client(engine.scan()).orThrow();
-        client(workload.clients(false, workload.seconds() / 4)).orThrow();
-        add("read", "tps", rates(false));
-        add("write", "tps", rates(true));
     }
 
-    private List<Double> rates(boolean writing) {
-        return Stream.generate(() -> rate(writing, workload.seconds()))
-                .limit(workload.rounds())
-                .toList();
+    public void measureReads() {
+        client(workload.clients(false, workload.seconds() / 4)).orThrow();
+        add("read", "tps", rate(false, workload.seconds() / 2));
+    }
+
+    public void measureWrites() {
+        add("write", "tps", rate(true, workload.seconds()));
     }
 
     private double rate(boolean writing, int seconds) {
@@ -109,7 +123,7 @@ public final class Trial implements AutoCloseable {
      * From the server's start after a power loss to its first answer. A standby needs no recovery.
      */
     public void measureRecovery() {
-        if (target.equals(STANDBY)) {
+        if (target == Target.STANDBY) {
             return;
         }
         double mebibytes = Double.parseDouble(client(engine.backlog()).orThrow().out()) / (1 << 20);
@@ -132,31 +146,32 @@ public final class Trial implements AutoCloseable {
         double millis =
                 Moment.millis(
                         cluster == null ? launched : SafeKitCluster.startedAt(primary), answered);
-        add("recovery", "ms", List.of(millis));
-        add("replay", "MiB/s", List.of(1000 * mebibytes / millis));
+        add("recovery", "ms", millis);
+        add("replay", "MiB/s", 1000 * mebibytes / millis);
     }
 
     /** Only for PostgreSQL. */
     public void measureOutages() {
         if (cluster instanceof PatroniCluster patroni) {
             patroni.setTiming(PatroniCluster.Timing.FASTEST);
-            disrupt(patroni, target, Kind.SWITCHOVER, Kind.POWER_LOSS);
+            disrupt(patroni, target.label(), Kind.SWITCHOVER, Kind.POWER_LOSS);
         } else if (cluster instanceof SafeKitCluster safekit) {
             long start = Moment.now();
             restoreRedundancy();
-            add("rejoin", "ms", List.of(Moment.millis(start, Moment.now())));
-            disrupt(safekit, target, Kind.SWITCHOVER);
+            add("rejoin", "ms", Moment.millis(start, Moment.now()));
+            disrupt(safekit, target.label(), Kind.SWITCHOVER);
             safekit.setRecoveryTarget(RECOVERY_TARGET_SECONDS);
             restoreRedundancy();
-            client(engine.scan()).orThrow();
-            add("write_with_target", "tps", rates(true));
-            disrupt(safekit, target + "_with_target", Kind.POWER_LOSS);
+            scan();
+            add("write_with_target", "tps", rate(true, workload.seconds()));
+            disrupt(safekit, target.label() + "_with_target", Kind.POWER_LOSS);
         }
     }
 
     private void disrupt(DatabaseCluster disrupted, String name, Kind... kinds) {
         new Disruptions(name, disrupted, pair.lab().client(), this::keepBusy)
-                .measure(report, List.of(kinds), workload.rounds());
+                .run(report, List.of(kinds), 1)
+                .forEach((kind, millis) -> samples.add(kind, name, "ms", millis.getFirst()));
     }
 
     /** Returns after one round. The clients go on until the server disconnects them. */
@@ -175,7 +190,7 @@ public final class Trial implements AutoCloseable {
      */
     public void measureBackup(int seconds) {
         Node secondary = pair.peer(primary);
-        add("write", "tps", rates(true));
+        measureWrites();
         var load = CompletableFuture.supplyAsync(() -> rate(true, seconds + workload.seconds()));
         String backup =
                 "safekit/safekit backup run -m %s -- sh -c 'sleep %d && cp -a replicated copy && { safekit/safekit status -v || true; }'"
@@ -186,7 +201,7 @@ public final class Trial implements AutoCloseable {
                 .lines()
                 .filter(line -> line.contains("snapshot"))
                 .forEach(report::remark);
-        add("write_during_backup", "tps", List.of(load.join()));
+        add("write_during_backup", "tps", load.join());
         run(
                         secondary,
                         "rm copy/postmaster.pid && %1$spg_ctl start -D copy -t 3600 -l /tmp/log -o '-k /tmp' && %1$spg_amcheck -h /tmp --all --install-missing --heapallindexed"
@@ -215,7 +230,7 @@ public final class Trial implements AutoCloseable {
 
     private String atServer(String script) {
         String address =
-                target.equals(SAFEKIT)
+                cluster instanceof SafeKitCluster
                         ? pair.virtualAddress()
                         : primary.host().address(pair.lab().lans().getFirst());
         return "PATH=$(ls -dv /usr/lib/postgresql/*/bin | tail -n 1):$PATH SERVER=%s; %s"
@@ -230,16 +245,8 @@ public final class Trial implements AutoCloseable {
         node.host().launch(node.host().disk().resolve("bench.out"), "sh", "-c", script);
     }
 
-    private void add(String figure, String unit, List<Double> samples) {
-        report.add(
-                Figure.median(
-                        "%s_%s.%s".formatted(workload.name(), figure, target),
-                        unit,
-                        samples,
-                        baselines.getOrDefault(figure, List.of())));
-        if (target.equals(PLAIN)) {
-            baselines.put(figure, samples);
-        }
+    private void add(String figure, String unit, double sample) {
+        samples.add(figure, target.label(), unit, sample);
     }
 
     public String describe() {

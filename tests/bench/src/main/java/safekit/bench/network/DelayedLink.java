@@ -17,7 +17,7 @@ import safekit.lab.product.Pair;
  * bytes separately, on the CPUs of the programs being measured. Everything ends with the hosts.
  */
 public final class DelayedLink {
-    static final int NEAR = 1;
+    public static final int NEAR = 1;
     static final int FAR = 5;
 
     /** The milliseconds that are added to the round trip. */
@@ -55,11 +55,15 @@ public final class DelayedLink {
         run(FAR, START_FILTER);
     }
 
+    public void enable(int delay) {
+        run(delay, REDIRECT);
+    }
+
     /** Calls the measurement with each delay in effect. Connections stay open. */
     public void atEachDelay(IntConsumer measurement) {
         measurement.accept(0);
         for (int delay : List.of(NEAR, FAR)) {
-            run(delay, REDIRECT);
+            enable(delay);
             measurement.accept(delay);
             run(delay, "tc qdisc del dev $device ingress");
         }

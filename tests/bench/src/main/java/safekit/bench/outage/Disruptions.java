@@ -54,8 +54,20 @@ public final class Disruptions {
         this.client = client;
     }
 
-    /** Reports the outages, or fails if an acknowledged row is missing at the end. */
+    /** Reports the figures of {@link #run}. */
     public void measure(Report report, List<Kind> kinds, int rounds) {
+        run(report, kinds, rounds)
+                .forEach(
+                        (name, values) -> {
+                            Figure figure =
+                                    Figure.median(name + "." + target, "ms", values, List.of());
+                            report.add(figure);
+                            report.view(figure.at("_max", 100));
+                        });
+    }
+
+    /** Returns the outages in ms by kind, or fails if an acknowledged row is missing at the end. */
+    public Map<String, List<Double>> run(Report report, List<Kind> kinds, int rounds) {
         cluster.restoreRedundancy();
         query(String.join(",", cluster.addresses()), "create table " + target + " (id bigint)");
         try (var _ = new InsertClient(client.network(), cluster.addresses(), target, commits)) {
@@ -74,12 +86,7 @@ public final class Disruptions {
         }
         report.remark(
                 "%s: all %d acknowledged rows are present".formatted(target, commits.count()));
-        samples.forEach(
-                (name, values) -> {
-                    Figure figure = Figure.median(name + "." + target, "ms", values, List.of());
-                    report.add(figure);
-                    report.view(figure.at("_max", 100));
-                });
+        return samples;
     }
 
     private void disrupt(Kind kind, Duration delay) {

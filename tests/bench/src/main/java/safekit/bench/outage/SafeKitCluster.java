@@ -27,21 +27,23 @@ public final class SafeKitCluster implements DatabaseCluster {
     private final String process;
 
     public SafeKitCluster(Pair pair) {
-        this(pair, "postgresql", "postgres", INITDB);
+        this(pair, "postgresql", "postgres", INITDB, "");
     }
 
     /**
      * Replaces the module of a pair that has a third node, creates the data with a script, and
      * starts it.
+     *
+     * @param edit a sed script for userconfig.xml
      */
-    public SafeKitCluster(Pair pair, String template, String process, String create) {
+    public SafeKitCluster(Pair pair, String template, String process, String create, String edit) {
         this.pair = pair;
         this.process = process;
         pair.nodes().forEach(node -> node.order("module", "uninstall"));
         pair.node1().sh(create).orThrow();
         for (Node node : pair.nodes()) {
             node.order("module", "install", "-M", "1", template + ".safe");
-            node.sh(configureScript(node)).orThrow();
+            node.sh(configureScript(node, edit)).orThrow();
             node.order("config");
             node.sh("sync -f .").orThrow();
         }
@@ -49,7 +51,7 @@ public final class SafeKitCluster implements DatabaseCluster {
         pair.node1().order("arbiter", "add", pair.arbiter().name());
     }
 
-    private String configureScript(Node node) {
+    private String configureScript(Node node, String edit) {
         // Without loop_interval="0", the fourth crash would cause a failover instead of a restart.
         // Escalation ignores that setting, and would also delay the repeated restarts.
         return """
@@ -58,6 +60,7 @@ public final class SafeKitCluster implements DatabaseCluster {
             sed -i 's|10.1.0.126|%s|; s|/srv/[a-z]*|%s|
                 s|<user>|&<var name="MYSQL_HOME" value="%%DIRECTORY%%"/>|
                 s| recovery="escalate"||; s|<service |&loop_interval="0" |' conf/userconfig.xml
+            sed -i '%s' conf/userconfig.xml
             sed -i '1a date +%%s%%N >>%s' bin/stop_prim
             sed -i '1a date +%%s%%N >%s' bin/start_prim
             """
@@ -65,6 +68,7 @@ public final class SafeKitCluster implements DatabaseCluster {
                         node.module(),
                         pair.virtualAddress(),
                         node.replicated(),
+                        edit,
                         STOP_TIMES,
                         START_TIME);
     }
