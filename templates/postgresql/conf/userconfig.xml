@@ -34,9 +34,10 @@
       </interface_list>
     </vip>
     <!-- With commit="sync", only fsync waits for the secondary. PostgreSQL syncs each transaction,
-         so a failover loses none that was committed. Keep synchronous_commit = on. -->
+         so a failover loses none that was committed. Keep synchronous_commit = on.
+         With writeback="on", the kernel merges its other writes. -->
     <rfs commit="sync" verify_days="30">
-      <replicated dir="%DIRECTORY%">
+      <replicated dir="%DIRECTORY%" writeback="on">
         <!-- Files of queries that run: nobody needs them after a failover. -->
         <notreplicated regexpath="(^|/)pgsql_tmp"/>
       </replicated>

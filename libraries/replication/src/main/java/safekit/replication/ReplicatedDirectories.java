@@ -208,7 +208,7 @@ public final class ReplicatedDirectories implements Closeable {
     public void mount(
             String module,
             IntFunction<ChangeSink> sinks,
-            FuseOptions options,
+            IntFunction<FuseOptions> options,
             Consumer<Throwable> failures)
             throws IOException {
         if (!mounts.isEmpty()) {
@@ -224,7 +224,7 @@ public final class ReplicatedDirectories implements Closeable {
                                 module,
                                 trees.get(i),
                                 selection.sink(i, new HandleTree(trees), sinks.apply(i)),
-                                options,
+                                options.apply(i),
                                 failures));
                 pins.add(mounts.getLast().pin());
             }
@@ -256,11 +256,17 @@ public final class ReplicatedDirectories implements Closeable {
                         });
     }
 
-    /** The first directory whose mount somebody has detached or aborted. */
-    public Optional<Path> lostMount() throws IOException {
+    /** Why a directory must be mounted again; empty if all mounts are sound. */
+    public Optional<String> mountFailure() throws IOException {
         for (int i = 0; i < pins.size(); i++) {
             if (!pins.get(i).isAttached() || mounts.get(i).hasEnded()) {
-                return Optional.of(paths.get(i));
+                return Optional.of(paths.get(i) + " was unmounted");
+            }
+            int errno = mounts.get(i).lostWrite();
+            if (errno != 0) {
+                return Optional.of(
+                        "the cache of %s could not be written, so unsynced changes may be lost: %s"
+                                .formatted(paths.get(i), CallFailed.text(errno)));
             }
         }
         return Optional.empty();

@@ -65,7 +65,10 @@ class MountCheckTest {
         try (var directories = ReplicatedDirectories.open(List.of(base), Selection.everything(1));
                 var threads = Executors.newCachedThreadPool()) {
             directories.mount(
-                    "checktest", _ -> sink, FuseOptions.WRITE_THROUGH, Throwable::printStackTrace);
+                    "checktest",
+                    _ -> sink,
+                    _ -> FuseOptions.WRITE_THROUGH,
+                    Throwable::printStackTrace);
             List<Path> files = new ArrayList<>();
             for (int i = 0; i < WORKERS; i++) {
                 files.add(Files.writeString(base.resolve("f" + i), "1"));
@@ -97,7 +100,10 @@ class MountCheckTest {
         var told = new LinkedBlockingQueue<String>();
         try (var directories = ReplicatedDirectories.open(List.of(base), Selection.everything(1))) {
             directories.mount(
-                    "checktest", _ -> sink, FuseOptions.WRITE_THROUGH, Throwable::printStackTrace);
+                    "checktest",
+                    _ -> sink,
+                    _ -> FuseOptions.WRITE_THROUGH,
+                    Throwable::printStackTrace);
             directories.watch(Duration.ofMillis(1), Duration.ofHours(1), told::add);
             for (int i = 0; i < 50; i++) {
                 Path file = base.resolve("d" + i);

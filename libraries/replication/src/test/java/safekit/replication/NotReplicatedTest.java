@@ -52,6 +52,7 @@ class NotReplicatedTest {
                         0,
                         false,
                         Rfs.Commit.WRITE,
+                        null,
                         List.of(),
                         all,
                         Source.NOWHERE));

@@ -135,6 +135,7 @@ final class VocabularyTables {
             safe/service/rfs/replicated@dirsync|`on`, `off`|off|no|in an image, creating, renaming or deleting a file returns only when the secondary has that change. Without an image, use `commit="write"` for that
             safe/service/rfs/replicated@image|a size from 64M to 15T, such as 20G||no|stores the files in an ext4 image of this initial size, which is much faster for small files
             safe/service/rfs/replicated@mode|read_only, or no such attribute||no|no effect: the directory is always read-only on the secondary
+            safe/service/rfs/replicated@writeback|`on`, `off`||no|whether the kernel caches the writes to this directory, if that differs from `<rfs>`. It has no effect on an image
             safe/service/rfs/replicated/tocheck|||no|the module waits until this path exists, which prevents replicating an empty mount point
             safe/service/rfs/replicated/tocheck@path|text|required|no|relative to the replicated directory
             safe/service/rfs/replicated/notreplicated|||no|excludes files from replication. Takes one of the two attributes

@@ -29,6 +29,19 @@ public final class LowerFile {
         return result;
     }
 
+    /** Like {@link #status}, but the times are undefined. */
+    public static int statusWithoutTimes(int descriptor, FileStatus into) {
+        Scratch scratch = Scratch.mine();
+        long statx = scratch.structure();
+        long empty = scratch.secondPath(LowerTree.EMPTY);
+        int result =
+                AttributeCalls.statusWithoutTimes(descriptor, empty, Directories.EMPTY_PATH, statx);
+        if (result == 0) {
+            into.readStatx(statx);
+        }
+        return result;
+    }
+
     /** The type of the file, as the bits of its mode. Does not ask for the times. */
     public static int type(int descriptor) {
         long statx = Scratch.mine().structure();

@@ -124,15 +124,21 @@ record AttributeRequests(MountState served, FileRequests files) {
 
     /**
      * Whether the file's time is that of the request already, or a few milliseconds later. Then it
-     * is not set again, because that would double the cost of an fsync.
+     * is not set again, because that would double the cost of an fsync. Fills the status for the
+     * answer, in which the kernel ignores the times.
      */
     private static boolean hasNearly(Exchange x, int descriptor) {
-        if (LowerFile.status(descriptor, x.status) != 0) {
-            return false;
-        }
         long wanted = x.request.longAt(40) * 1_000_000_000 + x.request.intAt(60);
-        long younger = x.status.mtime() - wanted;
-        return younger >= 0 && younger < NEARLY_NANOS;
+        // The write below lies between that time and now. Reading its time would make the next
+        // write change the inode.
+        if (isNearly(System.currentTimeMillis() * 1_000_000 + 1_000_000, wanted)) {
+            return LowerFile.statusWithoutTimes(descriptor, x.status) == 0;
+        }
+        return LowerFile.status(descriptor, x.status) == 0 && isNearly(x.status.mtime(), wanted);
+    }
+
+    private static boolean isNearly(long nanos, long wanted) {
+        return nanos >= wanted && nanos - wanted < NEARLY_NANOS;
     }
 
     private int setRest(Exchange x, InodeId file, int descriptor, int valid, boolean owner) {

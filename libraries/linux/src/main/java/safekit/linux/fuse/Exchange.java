@@ -3,6 +3,7 @@ package safekit.linux.fuse;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.function.Consumer;
+import safekit.linux.file.DirectReads;
 import safekit.linux.file.DirectoryEntries;
 import safekit.linux.file.FileStatus;
 import safekit.linux.file.InodeId;
@@ -51,7 +52,13 @@ final class Exchange {
         long seconds = served.options.cacheTime().toSeconds();
         Consumer<FileStatus> correction =
                 served.sink instanceof ViewRequests view ? view::correct : _ -> {};
-        answer = new AnswerBuffer(requestAddress + BUFFER_BYTES, BUFFER_BYTES, seconds, correction);
+        int padding = DirectReads.ALIGNMENT - AnswerBuffer.HEADER_BYTES; // Aligns the body.
+        answer =
+                new AnswerBuffer(
+                        requestAddress + BUFFER_BYTES + padding,
+                        BUFFER_BYTES - padding,
+                        seconds,
+                        correction);
     }
 
     /** Answers with this errno, or with a body of this length. */

@@ -106,6 +106,7 @@ record FileRequests(MountState served) {
         served.cacheModes.closed(inode);
         served.closeErrors.closed(inode, descriptor);
         served.lostWrites.closed(descriptor);
+        served.directReads.closed(descriptor);
         served.backings.close(descriptor);
         served.openFiles.close(descriptor);
     }
@@ -144,14 +145,20 @@ record FileRequests(MountState served) {
         if (size < 0 || size > x.answer.capacity) {
             return -Errno.EINVAL;
         }
-        int count = LowerFile.read(descriptor, x.answer.body(), size, offset);
+        long body = x.answer.body();
+        int direct =
+                served.ownsCache()
+                        ? served.directReads.read(
+                                served.file(x.request.node()), descriptor, body, size, offset)
+                        : -Errno.EAGAIN;
+        int count = direct >= 0 ? direct : LowerFile.read(descriptor, body, size, offset);
         served.cacheModes.read(served.inode(x.request.node()));
-        if (served.ownsCache() && mayBeOutdated(x, descriptor)) {
+        if (served.lostWrite != 0 || (served.ownsCache() && mayBeOutdated(x, descriptor))) {
             return -Errno.EIO;
         }
         // An append would have to read the partial page at the end of the file again.
         int wholePages = count & -PAGE_BYTES;
-        if (wholePages <= 0 || !served.ownsCache()) {
+        if (direct >= 0 || wholePages <= 0 || !served.ownsCache()) {
             return count;
         }
         x.reply(x.request.unique(), count);

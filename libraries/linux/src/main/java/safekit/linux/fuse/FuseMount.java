@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -53,6 +54,10 @@ public final class FuseMount implements Closeable {
 
     private static final Duration AT_ONCE = Duration.ofSeconds(1);
     private static final int READAHEAD_KIB = 1024;
+
+    /** More is no faster, and a switchover would have to send it. */
+    private static final int MAX_DIRTY_BYTES = 4 << 20;
+
     private static final long MANY_FILES = 1 << 20;
 
     /** Where struct statfs has the flags of the mount. */
@@ -148,7 +153,10 @@ public final class FuseMount implements Closeable {
         var mounted = new FuseMount(directory, served, session, mount);
         try {
             session.start("fuse-" + module);
-            mounted.widenReadahead();
+            mounted.tuneCache("read_ahead_kb", READAHEAD_KIB);
+            if (served.options.writeback()) {
+                mounted.tuneCache("max_bytes", MAX_DIRTY_BYTES);
+            }
         } catch (IOException e) {
             mounted.close();
             throw e;
@@ -228,6 +236,11 @@ public final class FuseMount implements Closeable {
      */
     public boolean awaitEnd(Duration atMost) throws InterruptedException {
         return session.awaitEnd(atMost);
+    }
+
+    /** The errno of a cached write that has failed, or 0. Only a new mount works after that. */
+    public int lostWrite() {
+        return served.lostWrite;
     }
 
     /** Whether the kernel has ended the connection. */
@@ -330,14 +343,15 @@ public final class FuseMount implements Closeable {
         return top != null && top.type().equals(type) ? top : null;
     }
 
-    /** Makes the kernel read ahead 1 MiB at a time instead of 128 KiB. */
-    private void widenReadahead() {
-        Path path = Path.of("/sys/class/bdi", mount.device(), "read_ahead_kb");
+    private void tuneCache(String setting, int value) {
+        Path path = Path.of("/sys/class/bdi", mount.device(), setting);
         try {
-            Files.writeString(path, Integer.toString(READAHEAD_KIB));
-        } catch (IOException readOnly) {
-            // In a container /sys is read-only: then reading is slower, and works.
-            return;
+            Files.writeString(path, Integer.toString(value), StandardOpenOption.WRITE);
+        } catch (IOException refused) {
+            // In a container /sys is read-only, and max_bytes needs Linux 6.2. The defaults work
+            // too.
+            System.getLogger(FuseMount.class.getName())
+                    .log(System.Logger.Level.DEBUG, "cannot set {0}: {1}", path, refused);
         }
     }
 

@@ -9,6 +9,8 @@ import java.time.Duration;
  *     for a disk
  * @param writeback whether the kernel collects writes: an acknowledged write is safe after fsync
  *     only
+ * @param dataSyncs whether each fsync of a file counts as fdatasync, which saves a commit of the
+ *     journal below
  * @param cacheTime how long the kernel keeps names and attributes; long, for nobody else changes
  *     the tree
  * @param requestTimeout after which the kernel ends the connection when a request is not answered,
@@ -20,6 +22,7 @@ import java.time.Duration;
 public record FuseOptions(
         int workers,
         boolean writeback,
+        boolean dataSyncs,
         Duration cacheTime,
         Duration requestTimeout,
         int maximumWrite) {
@@ -28,7 +31,8 @@ public record FuseOptions(
 
     /** Write-through, with 8 workers. */
     public static final FuseOptions WRITE_THROUGH =
-            new FuseOptions(8, false, Duration.ofHours(24), Duration.ofMinutes(10), LARGEST_WRITE);
+            new FuseOptions(
+                    8, false, false, Duration.ofHours(24), Duration.ofMinutes(10), LARGEST_WRITE);
 
     /** The longest request timeout that the protocol can express, in seconds. */
     public static final long LONGEST_TIMEOUT = 0xffff;
@@ -48,16 +52,20 @@ public record FuseOptions(
 
     /** These options with writeback on or off. */
     public FuseOptions writeback(boolean on) {
-        return new FuseOptions(workers, on, cacheTime, requestTimeout, maximumWrite);
+        return new FuseOptions(workers, on, dataSyncs, cacheTime, requestTimeout, maximumWrite);
+    }
+
+    public FuseOptions dataSyncs(boolean on) {
+        return new FuseOptions(workers, writeback, on, cacheTime, requestTimeout, maximumWrite);
     }
 
     /** These options with another request timeout. */
     public FuseOptions requestTimeout(Duration time) {
-        return new FuseOptions(workers, writeback, cacheTime, time, maximumWrite);
+        return new FuseOptions(workers, writeback, dataSyncs, cacheTime, time, maximumWrite);
     }
 
     /** These options with another greatest write. */
     public FuseOptions maximumWrite(int bytes) {
-        return new FuseOptions(workers, writeback, cacheTime, requestTimeout, bytes);
+        return new FuseOptions(workers, writeback, dataSyncs, cacheTime, requestTimeout, bytes);
     }
 }

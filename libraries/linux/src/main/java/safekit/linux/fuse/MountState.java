@@ -1,6 +1,7 @@
 package safekit.linux.fuse;
 
 import safekit.linux.file.CloseErrors;
+import safekit.linux.file.DirectReads;
 import safekit.linux.file.InodeId;
 import safekit.linux.file.LostWrites;
 import safekit.linux.file.LowerTree;
@@ -27,6 +28,13 @@ final class MountState {
     /** Whether the kernel's SETXATTR has the longer header (SETXATTR_EXT). */
     volatile boolean extendedXattr;
 
+    /**
+     * The errno with which a cached write has failed, or 0. The kernel then shows data that the
+     * files below lack, or drops it and reads the old data again. An application must build on
+     * neither, so all later reads and syncs fail.
+     */
+    volatile int lostWrite;
+
     final Backings backings = new Backings();
     final CacheModes cacheModes = new CacheModes();
     final UnnamedFiles unnamed = new UnnamedFiles();
@@ -37,6 +45,7 @@ final class MountState {
     final LostWrites lostWrites = new LostWrites();
     final CloseErrors closeErrors = new CloseErrors();
     final WrittenPages writtenPages;
+    final DirectReads directReads;
     private int syncDescriptor = -Errno.EBADF;
 
     MountState(LowerTree tree, ChangeSink sink, FuseOptions options) {
@@ -44,6 +53,7 @@ final class MountState {
         this.sink = sink;
         this.options = options;
         writtenPages = new WrittenPages(tree);
+        directReads = new DirectReads(tree);
     }
 
     /**
@@ -123,6 +133,7 @@ final class MountState {
             Files.close(syncDescriptor);
             syncDescriptor = -Errno.EBADF;
         }
+        directReads.closeAll();
         openFiles.closeAll();
         inodes.close();
     }

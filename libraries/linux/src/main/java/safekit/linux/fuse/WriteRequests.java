@@ -2,7 +2,6 @@ package safekit.linux.fuse;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import safekit.linux.file.CloseErrors;
 import safekit.linux.file.InodeId;
 import safekit.linux.file.LowerFile;
 import safekit.linux.sys.Errno;
@@ -25,7 +24,7 @@ final class WriteRequests {
     private final FileRequests files;
 
     /** The sink may fail a write that has succeeded below. */
-    private record WritebackReply(Reply reply, CloseErrors errors, long inode) implements Reply {
+    private record WritebackReply(Reply reply, WriteRequests writes, long inode) implements Reply {
         @Override
         public void send() {
             reply.send();
@@ -33,7 +32,7 @@ final class WriteRequests {
 
         @Override
         public void fail(int errno) {
-            errors.writeFailed(inode, errno);
+            writes.writebackFailed(inode, errno);
             reply.fail(errno);
         }
     }
@@ -85,7 +84,9 @@ final class WriteRequests {
                 refused = x.before();
             }
             if (refused != 0) {
-                noteForClose(flags, inode, refused);
+                if (isWriteback(flags)) {
+                    writebackFailed(inode, refused);
+                }
                 return -refused;
             }
             long count = writeBelow(x, descriptor, data);
@@ -93,9 +94,11 @@ final class WriteRequests {
             // After a short write the application learns how much, and the sink that it failed.
             int errno = count < 0 ? (int) -count : count < size ? Errno.ENOSPC : 0;
             if (isWriteback(flags)) {
-                noteForClose(flags, inode, errno);
+                if (errno != 0) {
+                    writebackFailed(inode, errno);
+                }
                 Reply reply = x.prepare(count < 0 ? (int) count : WRITE_ANSWER);
-                return x.commit(errno, new WritebackReply(reply, served.closeErrors, inode));
+                return x.commit(errno, new WritebackReply(reply, this, inode));
             }
             // The kernel follows an O_DSYNC write with an fsync, unless the file is uncached.
             if (count < 0 || syncFlags == 0 || !served.cacheModes.uncached(inode)) {
@@ -114,9 +117,11 @@ final class WriteRequests {
         return served.options.writeback() && (flags & WRITE_OF_CACHE) != 0;
     }
 
-    private void noteForClose(int flags, long inode, int errno) {
-        if (errno != 0 && isWriteback(flags)) {
-            served.closeErrors.writeFailed(inode, errno);
+    private void writebackFailed(long inode, int errno) {
+        served.closeErrors.writeFailed(inode, errno);
+        // Any user can write beyond the largest file size, and no data can be read from there.
+        if (errno != Errno.EFBIG) {
+            served.lostWrite = errno;
         }
     }
 
@@ -150,7 +155,9 @@ final class WriteRequests {
     /** Syncs the file without its lock: what was answered before is in the file already. */
     int sync(Exchange x) {
         int descriptor = served.openFiles.of(x.request.longAt(0));
-        boolean dataOnly = (x.request.intAt(8) & DATA_ONLY) != 0;
+        boolean dataOnly =
+                (x.request.intAt(8) & DATA_ONLY) != 0
+                        || (x.request.opcode() == FuseOpcode.FSYNC && served.options.dataSyncs());
         long node = x.request.node();
         served.closeErrors.synced(served.inode(node), descriptor);
         int refused = beginSync(x, served.inode(node), served.generation(node), dataOnly);
@@ -167,7 +174,10 @@ final class WriteRequests {
         return refused == 0 ? x.commit(Files.syncFileSystem(descriptor)) : -refused;
     }
 
-    private static int beginSync(Exchange x, long inode, long generation, boolean dataOnly) {
+    private int beginSync(Exchange x, long inode, long generation, boolean dataOnly) {
+        if (served.lostWrite != 0) {
+            return served.lostWrite;
+        }
         x.beginData(Change.Kind.SYNC, inode, generation);
         x.change.flags = dataOnly ? DATA_ONLY : 0;
         return x.before();

@@ -16,6 +16,7 @@ public final class AttributeCalls {
     public static final int NOW = 0x3fffffff;
 
     private static final int BASIC = 0x7ff;
+    private static final int MTIME_CTIME = 0xc0;
     private static final int TYPE_MODE_OWNERS = 0x1b;
     private static final int DONT_SYNC = 0x4000;
 
@@ -46,6 +47,11 @@ public final class AttributeCalls {
      */
     public static int access(int directory, long path, int flags, long buffer) {
         return Call.toInt(STATX, directory, path, flags, TYPE_MODE_OWNERS, buffer);
+    }
+
+    /** Like {@link #access}, but leaves out only the times of modification and change. */
+    public static int statusWithoutTimes(int directory, long path, int flags, long buffer) {
+        return Call.toInt(STATX, directory, path, flags, BASIC & ~MTIME_CTIME, buffer);
     }
 
     /** Fills the device in struct statx. It asks no file server, so it cannot hang on one. */

@@ -28,6 +28,8 @@ public final class Files {
     private static final MethodHandle LSEEK = Native.function("lseek", 3);
     private static final MethodHandle IOCTL = Native.function("ioctl", 3);
 
+    private static final MethodHandle SYSCALL = Native.function("syscall", 5);
+    private static final int CACHESTAT = 451;
     private static final int SYNC_FILE_RANGE_WAIT_BEFORE = 1;
     private static final int SYNC_FILE_RANGE_WRITE = 2;
     private static final long BEYOND_ALL_DATA = 1L << 62;
@@ -125,6 +127,16 @@ public final class Files {
     /** The same for the pages that lie entirely in a range; length 0 means to the end. */
     public static int forgetCached(int descriptor, long offset, long length) {
         return Call.toInt(ADVISE, descriptor, offset, length, DO_NOT_NEED);
+    }
+
+    /** How many pages of a range are in the cache. Needs Linux 6.5. */
+    public static long cachedPages(int descriptor, long offset, long length) {
+        long range = Scratch.mine().structure();
+        long counts = range + 16;
+        Memory.putLong(range, offset);
+        Memory.putLong(range + 8, length);
+        int result = Call.toInt(SYSCALL, CACHESTAT, descriptor, range, counts, 0);
+        return result < 0 ? result : Memory.longAt(counts);
     }
 
     /** Starts reading the file's first page into the cache. */

@@ -13,16 +13,16 @@ import safekit.linux.sys.Errno;
  */
 class CloseErrorsTest {
     /** Fails each write, before it is made or afterwards. */
-    private record Full(boolean early) implements ChangeSink {
+    private record Failing(int error, boolean early) implements ChangeSink {
         @Override
         public int before(Change change) {
-            return early && change.kind == Change.Kind.WRITE ? Errno.ENOSPC : 0;
+            return early && change.kind == Change.Kind.WRITE ? error : 0;
         }
 
         @Override
         public void after(Change change, int errno, Reply reply) {
             if (change.kind == Change.Kind.WRITE) {
-                reply.fail(Errno.ENOSPC);
+                reply.fail(error);
             } else {
                 reply.send();
             }
@@ -38,13 +38,22 @@ class CloseErrorsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void no_other_close_takes_the_error_from_the_writer(boolean early) throws IOException {
-        assertThat(run(new Full(early), "reader_closes_first"))
+        assertThat(run(new Failing(Errno.ENOSPC, early), "reader_closes_first"))
                 .as("a copy of the descriptor, a reader, a later writer, the writer")
                 .isEqualTo("ENOSPC ok ok ENOSPC");
     }
 
     @Test
     void a_writer_that_has_synced_again_is_not_told_twice() throws IOException {
-        assertThat(run(new Full(true), "sync_reports_first")).isEqualTo("ENOSPC ok ok");
+        assertThat(run(new Failing(Errno.EFBIG, true), "sync_reports_first"))
+                .isEqualTo("EFBIG ok ok");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void after_a_lost_write_nothing_is_read_from_below_or_synced(boolean early) throws IOException {
+        assertThat(run(new Failing(Errno.ENOSPC, early), "loss_is_final"))
+                .as("a sync, a read after eviction, another sync, a sync of the directory")
+                .isEqualTo("ENOSPC EIO ENOSPC ENOSPC");
     }
 }

@@ -33,4 +33,13 @@ def sync_reports_first(path: str) -> list[str]:
     return [result(os.fsync, writer), result(os.fsync, writer), result(os.close, writer)]
 
 
+def loss_is_final(path: str) -> list[str]:
+    writer = os.open(path, os.O_RDWR | os.O_CREAT)
+    os.write(writer, bytes(2 * PAGE))
+    first = result(os.fsync, writer)
+    os.posix_fadvise(writer, 0, 0, os.POSIX_FADV_DONTNEED)
+    directory = os.open(os.path.dirname(path), os.O_RDONLY)
+    return [first, result(os.pread, writer, PAGE, 0), result(os.fsync, writer), result(os.fsync, directory)]
+
+
 print(*globals()[sys.argv[1]](sys.argv[2]))

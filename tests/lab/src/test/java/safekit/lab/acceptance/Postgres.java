@@ -198,7 +198,11 @@ final class Postgres implements Database, AutoCloseable {
     }
 
     String ask(String text) {
-        return query(QUERY, text).orThrow().out().strip();
+        return attempt(text).orThrow().out().strip();
+    }
+
+    Outcome attempt(String text) {
+        return query(QUERY, text);
     }
 
     private Outcome query(Duration deadline, String text) {

@@ -22,7 +22,8 @@ import safekit.lab.product.PostgresScripts;
         disabledReason = "PostgreSQL is not installed: apt-get install postgresql")
 class PostgresTest extends OnTwoNodes {
     private static final int ROUNDS = Integer.getInteger("postgres.rounds", 1);
-    private static final NotesModule MODULE = NotesModule.quick();
+    private static final NotesModule MODULE =
+            NotesModule.quick().withReplication("writeback", "on");
 
     static boolean isInstalled() {
         return Files.isDirectory(Path.of("/usr/lib/postgresql"));

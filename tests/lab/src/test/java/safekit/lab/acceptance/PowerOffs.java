@@ -18,8 +18,8 @@ import safekit.lab.product.Pair;
  * Switches nodes off at random moments while a database works on them, in rounds. After each round
  * nothing acknowledged is lost, the pair is whole, and not more was copied than was written to the
  * two disks meanwhile. The seed is printed; {@code -Dpower.seed=} takes it again. {@code
- * -Dpower.commit=} sets {@code <rfs commit>}, and {@code -Dpower.victims=PRIMARY,BOTH} replaces the
- * victims of the test.
+ * -Dpower.commit=} sets {@code <rfs commit>}, {@code -Dpower.writeback=} its {@code writeback}, and
+ * {@code -Dpower.victims=PRIMARY,BOTH} replaces the victims of the test.
  */
 final class PowerOffs {
     /** The node or nodes that lose power in a round, by their roles at its beginning. */
@@ -70,10 +70,17 @@ final class PowerOffs {
     /**
      * The module with this {@code async}. Unless the property chooses, "none" runs with {@code
      * commit="write"} and "second" with {@code commit="sync"}: the strictest and the weakest pair.
+     * Only the latter keeps the module's writeback.
      */
     static NotesModule configured(NotesModule module, String async) {
         String commit = System.getProperty("power.commit", async.equals("none") ? "write" : "sync");
-        return module.withReplication("async", async).withReplication("commit", commit);
+        String usual =
+                commit.equals("sync")
+                        ? module.replication().getOrDefault("writeback", "off")
+                        : "off";
+        return module.withReplication("async", async)
+                .withReplication("commit", commit)
+                .withReplication("writeback", System.getProperty("power.writeback", usual));
     }
 
     /** Runs this many rounds, and takes the victims in turn. */
@@ -86,14 +93,16 @@ final class PowerOffs {
         for (int round = 0; round < count; round++) {
             round(round + 1, victims.get(round % victims.size()));
         }
+        pair.nodes().forEach(node -> node.neverLogged("<any>without writeback"));
         long commits = database.commits();
         database.nothingIsLost();
         System.out.printf(
-                "%s, async=%s, commit=%s: %d power-offs, %d failovers, all %d acknowledged commits"
+                "%s, async=%s, commit=%s, writeback=%s: %d power-offs, %d failovers, all %d acknowledged commits"
                         + " kept; %d power-offs lost what was not synced%n",
                 database.name(),
                 module.replication().get("async"),
                 module.replication().get("commit"),
+                module.replication().get("writeback"),
                 cuts,
                 failovers,
                 commits,

@@ -95,6 +95,7 @@ public record ServiceDescription(String service, String template, List<String> l
         var element = new StringBuilder(tag);
         if (setsCommit) {
             values(own, "COMMIT").forEach(each -> element.append(" commit=\"" + each + "\""));
+            values(own, "WRITEBACK").forEach(each -> element.append(" writeback=\"" + each + "\""));
         }
         values(own, "IMAGE")
                 .forEach(each -> element.append(" image=\"" + each + "\" dirsync=\"on\""));

@@ -1,6 +1,7 @@
 package safekit.core.config.module;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +24,7 @@ public final class FilledTemplate {
     private static final Pattern COMMENT_OR_REPLICATED =
             Pattern.compile("(?s)<!--.*?-->|<replicated(\\s[^>]*)");
     private static final Pattern IMAGE = Pattern.compile("\\s+image\\s*=\\s*([\"']).*?\\1");
+    private static final Pattern WRITEBACK = Pattern.compile("\\s+writeback\\s*=\\s*([\"'])on\\1");
     private static final Pattern COMMIT = Pattern.compile("\\s+commit\\s*=\\s*([\"'])(.*?)\\1");
     private static final Pattern VIP_INTERFACE =
             Pattern.compile(
@@ -111,12 +113,23 @@ public final class FilledTemplate {
 
     /** Gives each replicated directory an image of this size. */
     public static String withImages(String xml, long bytes) {
+        String image = " image=\"" + Image.size(bytes) + "\"";
+        return editDirectories(
+                withoutWriteback(xml),
+                attributes -> image + IMAGE.matcher(attributes).replaceFirst(""));
+    }
+
+    private static String withoutWriteback(String xml) {
+        return editDirectories(xml, attributes -> WRITEBACK.matcher(attributes).replaceFirst(""));
+    }
+
+    /** Changes the attributes of each {@code <replicated>}. */
+    private static String editDirectories(String xml, UnaryOperator<String> edit) {
         String text = xml;
         // From the end, so that the offsets of the remaining tags stay valid.
         for (MatchResult tag : COMMENT_OR_REPLICATED.matcher(xml).results().toList().reversed()) {
             if (tag.group(1) != null) {
-                String others = IMAGE.matcher(tag.group(1)).replaceFirst("");
-                text = withAttributes(text, tag, " image=\"" + Image.size(bytes) + "\"" + others);
+                text = withAttributes(text, tag, edit.apply(tag.group(1)));
             }
         }
         return text;
@@ -141,12 +154,15 @@ public final class FilledTemplate {
             return xml;
         }
         String mode = commit == Rfs.Commit.WRITE ? "" : " commit=\"" + commit.word() + "\"";
-        return withAttributes(xml, rfs, mode + COMMIT.matcher(rfs.group(1)).replaceFirst(""));
+        String text =
+                withAttributes(xml, rfs, mode + COMMIT.matcher(rfs.group(1)).replaceFirst(""));
+        // With writeback, a write could not wait for the secondary.
+        return commit == Rfs.Commit.WRITE ? withoutWriteback(text) : text;
     }
 
     /**
      * Gives {@code <rfs>} the earlier text's {@code commit}, {@code async} and {@code writeback},
-     * where those are more durable.
+     * where those are more durable. Its directories get no writeback if none of them had it.
      */
     public static String withDurabilityOf(String xml, String earlier) {
         MatchResult rfs = rfsTag(xml);
@@ -163,7 +179,8 @@ public final class FilledTemplate {
                         after.isEmpty() ? before + attributes : attributes.replace(after, before);
             }
         }
-        return withAttributes(xml, rfs, attributes);
+        String text = withAttributes(xml, rfs, attributes);
+        return withoutWriteback(earlier).equals(earlier) ? withoutWriteback(text) : text;
     }
 
     /** The attribute with the space before it; empty if it is missing. */

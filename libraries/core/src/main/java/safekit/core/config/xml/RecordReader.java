@@ -131,7 +131,9 @@ public final class RecordReader<T> {
             return text(in, setting, fallback);
         } else if (kind == HostAddress.class) {
             return in.address(name, text(in, setting, fallback));
-        } else if (kind == boolean.class) {
+        } else if (kind == Boolean.class && !in.has(name)) {
+            return null;
+        } else if (kind == boolean.class || kind == Boolean.class) {
             boolean on = fallback.equals("on") || fallback.equals("yes");
             return in.flag(
                     name, on, RecordWriter.text(setting, true), RecordWriter.text(setting, false));

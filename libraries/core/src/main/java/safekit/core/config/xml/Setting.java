@@ -8,8 +8,8 @@ import safekit.core.config.DurationUnit;
 
 /**
  * Declares that a record component is an XML attribute. The component's type is the attribute's
- * type: {@code boolean}, {@code int}, {@code Duration}, {@code String}, {@code HostAddress} or a
- * {@code Word} enum. Any other type needs {@link RecordReader#parse}.
+ * type: {@code boolean}, {@code Boolean}, {@code int}, {@code Duration}, {@code String}, {@code
+ * HostAddress} or a {@code Word} enum. Any other type needs {@link RecordReader#parse}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

@@ -105,6 +105,7 @@ final class RandomDocument {
         }
         for (int count = 1 + random.nextInt(3); count > 0; count--) {
             open("replicated");
+            maybe("writeback", SWITCH);
             set("dir", List.of("/data/" + serial++ + "//x/"));
             maybe("mode", List.of("read_only"));
             out.append("><tocheck path=\"a\"/>");

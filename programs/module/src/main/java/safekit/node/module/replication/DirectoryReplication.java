@@ -22,6 +22,7 @@ import safekit.core.ha.generation.OverwritePlan;
 import safekit.core.ha.mirror.Control;
 import safekit.core.ha.mirror.Effect;
 import safekit.core.ha.mirror.Event;
+import safekit.core.ha.site.Move;
 import safekit.core.protocol.wire.Signal;
 import safekit.linux.clock.BootClock;
 import safekit.linux.fuse.FuseOptions;
@@ -59,6 +60,7 @@ public final class DirectoryReplication implements Replication {
     private final ReplicatedDirectories served;
     private final DiskProbe probe;
     private final Images images;
+    private final WritebackVolumes writeback;
     private @Nullable ReplicationEngine engine;
     private @Nullable ReplicaRequests replica;
     private final FuseOptions options;
@@ -100,6 +102,7 @@ public final class DirectoryReplication implements Replication {
                 new QuarantineRequests(
                         new Quarantines(setup.home().quarantine()), directories(), journal);
         images = new Images(setup.home(), rfs, served, journal);
+        writeback = new WritebackVolumes(rfs, served);
         Files.deleteIfExists(setup.home().opened());
         if (generation.get().guarded()) {
             served.protection();
@@ -346,10 +349,12 @@ public final class DirectoryReplication implements Replication {
 
     @Override
     public List<Problem> checkMounts() throws IOException {
+        Optional<String> shortage = writeback.check(); // It may wait for the disk.
         synchronized (this) {
             if (watched) {
-                Optional<String> failure = served.lostMount().map(path -> path + " was unmounted");
+                Optional<String> failure = served.mountFailure();
                 failure = failure.isPresent() ? failure : images.failure();
+                failure = failure.isPresent() ? failure : shortage;
                 watched = failure.isEmpty();
                 failure.ifPresent(Objects.requireNonNull(events)::mountFailed);
             }
@@ -390,10 +395,11 @@ public final class DirectoryReplication implements Replication {
     public void mount() throws IOException {
         Objects.requireNonNull(events).recovered();
         Objects.requireNonNull(replica).beforeMount();
+        writeback.choose(text -> journal.ofTask(Message.PRINT_EVENT.line(text).from("heart")));
         served.mount(
                 module,
                 index -> images.guard(index, engine().sink(index)),
-                options,
+                this::mountOptions,
                 fault -> journal.trace("file system: " + fault, 0));
         try {
             images.mount();
@@ -406,6 +412,12 @@ public final class DirectoryReplication implements Replication {
                 rfs.timeouts().check(),
                 Objects.requireNonNull(events)::mountFailed);
         setWatched(true);
+    }
+
+    /** A loop device turns each flush into an fsync, but needs only its data. */
+    private FuseOptions mountOptions(int index) {
+        return options.writeback(writeback.isChosen(index))
+                .dataSyncs(rfs.directories().get(index).hasImage());
     }
 
     /**

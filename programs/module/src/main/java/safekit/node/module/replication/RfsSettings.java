@@ -29,8 +29,7 @@ final class RfsSettings {
         FuseOptions usual = FuseOptions.WRITE_THROUGH;
         long seconds = Math.max(usual.requestTimeout().toSeconds(), 3 * longest.toSeconds());
         int packet = Math.min(FuseOptions.LARGEST_WRITE, rfs.sizes().packetBytes());
-        return usual.writeback(rfs.writeback())
-                .maximumWrite(packet / BLOCK * BLOCK)
+        return usual.maximumWrite(packet / BLOCK * BLOCK)
                 .requestTimeout(Duration.ofSeconds(Math.min(seconds, FuseOptions.LONGEST_TIMEOUT)));
     }
 

@@ -46,6 +46,7 @@ class CollectorsTest {
                                         0,
                                         false,
                                         Rfs.Commit.WRITE,
+                                        null,
                                         List.of(),
                                         List.of(local),
                                         Source.NOWHERE)))

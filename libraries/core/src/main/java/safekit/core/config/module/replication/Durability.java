@@ -18,9 +18,6 @@ public final class Durability {
         if (before.async() == Rfs.Acknowledgement.NONE && after.async() != before.async()) {
             found.add("<rfs> loses async=\"none\"");
         }
-        if (!before.writeback() && after.writeback()) {
-            found.add("<rfs> gets writeback=\"on\"");
-        }
         if (after.resync().syncDeltaActive()
                 && after.resync().syncDelta().compareTo(before.resync().syncDelta()) > 0) {
             found.add("<rfs> gets a longer syncdelta");
@@ -40,6 +37,8 @@ public final class Durability {
                 found.add(path + " loses dirsync=\"on\"");
             } else if (!waitsOnlyForSyncs(before, old) && waitsOnlyForSyncs(after, next)) {
                 found.add(path + " gets commit=\"sync\"");
+            } else if (!before.hasWriteback(old) && after.hasWriteback(next)) {
+                found.add(path + " gets writeback=\"on\"");
             }
         }
         return found;

@@ -17,6 +17,7 @@ import safekit.core.config.xml.XmlBuilder;
  * @param imageBytes the initial size of its {@link Image}; 0 if it has none
  * @param dirsync whether each change of a name in the image is synced before it returns
  * @param commit null for the mode of {@code <rfs>}
+ * @param writeback null for the setting of {@code <rfs>}
  */
 public record ReplicatedDirectory(
         @Setting(name = "dir", required = true) String directory,
@@ -24,6 +25,7 @@ public record ReplicatedDirectory(
         @Setting(name = "image") long imageBytes,
         @Setting(name = "dirsync", byDefault = "off", omitDefault = true) boolean dirsync,
         @Setting(name = "commit") Rfs.@Nullable Commit commit,
+        @Setting(name = "writeback") @Nullable Boolean writeback,
         @Child(name = "tocheck", attribute = "path") List<String> mustExist,
         @Child(name = "notreplicated") List<Exclusion> exclusions,
         Source source)

@@ -67,6 +67,12 @@ public record Rfs(
                 .orElse(commit);
     }
 
+    /** Whether the kernel may cache the writes to a directory. An image has its own cache. */
+    public boolean hasWriteback(ReplicatedDirectory directory) {
+        return !directory.hasImage()
+                && Objects.requireNonNullElse(directory.writeback(), writeback);
+    }
+
     /**
      * When the secondary acknowledges a change: when it has received it, or when it has written it.
      */

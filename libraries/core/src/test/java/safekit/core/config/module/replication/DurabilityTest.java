@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import safekit.core.config.module.FilledTemplate;
@@ -56,9 +57,23 @@ class DurabilityTest {
                     ``, ``, ``, image='1G', 1
                     ``, image='1G' dirsync='on', ``, image='1G', 1
                     ``, ``, syncdelta='10', ``, 1
+                    ``, ``, ``, writeback='on', 1
+                    writeback='on', writeback='off', writeback='on', ``, 1
+                    ``, ``, writeback='on', writeback='off', 0
+                    ``, image='1G', writeback='on', image='1G', 0
                     """)
     void each_directory_is_compared_by_its_effective_settings(
             String rfs, String directory, String nextRfs, String nextDirectory, int count) {
         assertThat(weakenings(xml(rfs, directory), xml(nextRfs, nextDirectory))).hasSize(count);
+    }
+
+    @Test
+    void a_directory_gets_no_writeback_from_an_update_or_against_the_commit_mode() {
+        String with = xml("commit='sync'", "writeback='on' ");
+        String without = xml("commit='sync'", "");
+        assertThat(FilledTemplate.withDurabilityOf(with, without)).isEqualTo(without);
+        assertThat(FilledTemplate.withDurabilityOf(with, with)).isEqualTo(with);
+        assertThat(FilledTemplate.withCommit(with, Rfs.Commit.WRITE)).doesNotContain("writeback");
+        assertThat(FilledTemplate.withCommit(with, Rfs.Commit.SYNC)).contains("writeback");
     }
 }

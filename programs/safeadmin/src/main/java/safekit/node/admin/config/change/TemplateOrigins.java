@@ -39,8 +39,8 @@ public final class TemplateOrigins {
         }
 
         /**
-         * Leaves out what the template has changed in {@code <rfs>} at the cost of durability. The
-         * module's other directories and kept scripts may rely on the earlier setting.
+         * Leaves out what the template has changed at the cost of durability. The module's other
+         * directories and kept scripts may rely on the earlier setting.
          */
         Update keepingDurability() {
             String xml = TemplateFiles.USERCONFIG;

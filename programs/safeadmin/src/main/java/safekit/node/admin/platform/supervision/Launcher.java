@@ -48,6 +48,8 @@ public interface Launcher {
                             + "::*,0.01");
         }
         words.add(1, "-XX:CompileCommand=quiet");
+        // Less inlining halves the compiler's work after a takeover, and the code is as fast.
+        words.addAll(1, List.of("-XX:InlineSmallCode=700", "-XX:FreqInlineSize=120"));
         return words;
     }
 

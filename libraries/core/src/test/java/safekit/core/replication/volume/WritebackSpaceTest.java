@@ -1,0 +1,23 @@
+package safekit.core.replication.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WritebackSpaceTest {
+    @ParameterizedTest
+    @CsvSource({
+        "200, 200, false",
+        "100, 100, true",
+        "50, 100, true",
+        "1000, 900, false",
+        "1200, 800, true",
+        "90000, 1024, false"
+    })
+    void writeback_ends_only_where_a_new_mount_would_not_get_it(
+            long beforeMib, long nowMib, boolean ends) {
+        assertThat(WritebackSpace.isRunningOut(beforeMib << 20, nowMib << 20)).isEqualTo(ends);
+        assertThat(ends && WritebackSpace.isAmple(nowMib << 20)).isFalse();
+    }
+}

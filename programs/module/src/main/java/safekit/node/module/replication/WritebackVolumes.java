@@ -1,0 +1,66 @@
+package safekit.node.module.replication;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.config.module.replication.Rfs;
+import safekit.core.replication.volume.WritebackSpace;
+import safekit.replication.ReplicatedDirectories;
+
+/**
+ * Chooses the directories that are mounted with writeback, and watches their volumes. Thread-safe.
+ */
+final class WritebackVolumes {
+    private final Rfs rfs;
+    private final ReplicatedDirectories served;
+
+    /** The free bytes at the last check, by the position of each directory that has writeback. */
+    private final Map<Integer, Long> free = new HashMap<>();
+
+    WritebackVolumes(Rfs rfs, ReplicatedDirectories served) {
+        this.rfs = rfs;
+        this.served = served;
+    }
+
+    /**
+     * Call this before each mount. The log is told of each directory that cannot have its
+     * writeback.
+     */
+    synchronized void choose(Consumer<String> log) throws IOException {
+        free.clear();
+        List<ReplicatedDirectory> directories = rfs.directories();
+        for (int i = 0; i < directories.size(); i++) {
+            if (rfs.hasWriteback(directories.get(i))) {
+                long bytes = served.space(i).freeBytes();
+                if (WritebackSpace.isAmple(bytes)) {
+                    free.put(i, bytes);
+                } else {
+                    log.accept(shortage(i, bytes) + ", so it is mounted without writeback");
+                }
+            }
+        }
+    }
+
+    synchronized boolean isChosen(int index) {
+        return free.containsKey(index);
+    }
+
+    /** Why a directory must be mounted again; empty if all have enough space. */
+    synchronized Optional<String> check() throws IOException {
+        for (Map.Entry<Integer, Long> each : free.entrySet()) {
+            long now = served.space(each.getKey()).freeBytes();
+            if (WritebackSpace.isRunningOut(each.setValue(now), now)) {
+                return Optional.of(shortage(each.getKey(), now) + ", too little for writeback");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private String shortage(int index, long bytes) {
+        return "%s has only %d MiB free".formatted(served.path(index), bytes >> 20);
+    }
+}
