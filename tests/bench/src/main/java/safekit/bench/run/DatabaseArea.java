@@ -22,8 +22,8 @@ final class DatabaseArea implements Area {
     private static final List<String> PARTS =
             List.of(POSTGRESQL, LARGE, DELAYED, "mariadb", "mariadb_large", BACKUP);
     private static final int SCALE = Integer.getInteger("database.scale", 120);
-    private static final int SECONDS = Integer.getInteger("database.seconds", 30);
-    private static final int BACKUP_ROUNDS = 40;
+    private static final int SECONDS = Integer.getInteger("database.seconds", 20);
+    private static final int BACKUP_ROUNDS = 60;
 
     @Override
     public String name() {
@@ -59,7 +59,7 @@ final class DatabaseArea implements Area {
 
     private static List<Target> targets(String part) {
         return switch (part) {
-            case POSTGRESQL -> List.of(Target.values());
+            case POSTGRESQL -> List.of(Target.PLAIN, Target.SAFEKIT, Target.STANDBY, Target.IMAGE);
             case LARGE -> List.of(Target.PLAIN, Target.SAFEKIT, Target.STANDBY);
             case DELAYED -> List.of(Target.SAFEKIT, Target.WRITE_THROUGH);
             case BACKUP -> List.of(Target.SAFEKIT);
@@ -90,9 +90,8 @@ final class DatabaseArea implements Area {
         trial.measureLoad();
         if (part.equals(BACKUP)) {
             trial.measureBackup(BACKUP_ROUNDS * SECONDS);
-        } else if (part.equals(DELAYED)
-                || target == Target.WRITE_THROUGH
-                || target == Target.IMAGE) {
+        } else if (part.equals(DELAYED) || target == Target.IMAGE) {
+
             trial.scan();
             trial.measureWrites();
         } else {

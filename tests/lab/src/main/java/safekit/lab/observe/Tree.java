@@ -60,6 +60,22 @@ public record Tree(String host, Map<String, Entry> entries) {
         return new Tree(host.name(), entries);
     }
 
+    public Tree withoutTimes() {
+        var rest = new TreeMap<>(entries);
+        rest.replaceAll(
+                (_, e) ->
+                        new Entry(
+                                e.type,
+                                e.size,
+                                e.mode,
+                                e.owner,
+                                "",
+                                e.target,
+                                e.sameFileAs,
+                                e.content));
+        return new Tree(host, rest);
+    }
+
     /** The differences, one line for each name; empty when the trees are equal. */
     public List<String> differences(Tree other) {
         var names = new TreeSet<>(entries.keySet());

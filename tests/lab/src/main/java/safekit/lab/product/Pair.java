@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import safekit.lab.host.Await;
 import safekit.lab.host.Lab;
 import safekit.lab.host.LabHost;
@@ -316,13 +317,30 @@ public final class Pair implements AutoCloseable {
      * write follows the write itself within a tick of the stream.
      */
     public void becomesEqual() {
+        becomesEqual(this::differences);
+    }
+
+    /**
+     * With writeback, the primary's mount shows the kernel's own times, so only rfsverify can
+     * compare the stored ones.
+     */
+    public void becomesEqual(NotesModule module) {
+        if ("on".equals(module.replication().get("writeback"))) {
+            becomesEqual(() -> tree(node1).withoutTimes().differences(tree(node2).withoutTimes()));
+            peer(primary()).attempt("rfsverify").orThrow();
+        } else {
+            becomesEqual();
+        }
+    }
+
+    private void becomesEqual(Supplier<List<String>> differences) {
         var last = new AtomicReference<List<String>>(List.of());
         try {
             Await.until(
                     "the trees are equal",
                     EQUAL,
                     () -> {
-                        last.set(differences());
+                        last.set(differences.get());
                         return last.get().isEmpty();
                     },
                     progress);
@@ -333,8 +351,11 @@ public final class Pair implements AutoCloseable {
 
     /** The present differences between the replicated directories. */
     public List<String> differences() {
-        return Tree.of(node1.host(), node1.replicated().toString())
-                .differences(Tree.of(node2.host(), node2.replicated().toString()));
+        return tree(node1).differences(tree(node2));
+    }
+
+    private static Tree tree(Node node) {
+        return Tree.of(node.host(), node.replicated().toString());
     }
 
     /** States and logs of both nodes. */

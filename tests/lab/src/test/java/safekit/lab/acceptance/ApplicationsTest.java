@@ -102,7 +102,7 @@ class ApplicationsTest extends OnTwoNodes {
         pair.primary().order("swap").becomes("SECOND Ready");
         pair.converges();
         MariaDb.stopOn(pair.primary());
-        pair.becomesEqual();
+        pair.becomesEqual(module);
     }
 
     /** Pairs the nodes without the MariaDB of an earlier test, which writes even when idle. */

@@ -77,7 +77,7 @@ class PostgresTest extends OnTwoNodes {
             postgres.quiesce();
             postgres.nothingIsLost();
             PostgresScripts.stopOn(pair.primary());
-            pair.becomesEqual();
+            pair.becomesEqual(module);
         } catch (AssertionError failure) {
             String steps =
                     pair.nodes().stream()

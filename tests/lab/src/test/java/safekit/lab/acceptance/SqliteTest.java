@@ -58,7 +58,7 @@ class SqliteTest extends OnTwoNodes {
             ahead.begin();
             new PowerOffs(pair, module, new Both(rollback, ahead)).rounds(rounds, List.of(victims));
         }
-        pair.becomesEqual();
+        pair.becomesEqual(module);
     }
 
     private record Both(Database one, Database other) implements Database {
