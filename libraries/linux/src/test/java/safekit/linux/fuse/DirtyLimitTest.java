@@ -11,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import safekit.linux.file.FileStatus;
 import safekit.linux.mount.MountTable;
@@ -20,7 +21,7 @@ class DirtyLimitTest {
     void with_writeback_the_kernel_holds_back_only_a_few_mebibytes() throws IOException {
         try (var served = ServedDirectory.writeback();
                 var file = FileChannel.open(served.mounted.resolve("f"), CREATE, WRITE)) {
-            String device = MountTable.read().top(served.mounted).device();
+            String device = Objects.requireNonNull(MountTable.read().top(served.mounted)).device();
             assumeTrue(
                     Files.isWritable(Path.of("/sys/class/bdi", device, "max_bytes")),
                     "needs Linux 6.2");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -144,7 +145,7 @@ class WritebackTest extends OnTwoNodes {
     @Order(3)
     void a_failing_volume_loses_no_commit() {
         Node primary = pair.primary();
-        volumes.get(primary).refuseWrites();
+        Objects.requireNonNull(volumes.get(primary)).refuseWrites();
         pair.peer(primary).becomes("ALONE Ready");
         postgres.awaitProgress(RECOVERY);
         postgres.nothingIsLost();
