@@ -11,7 +11,7 @@ public record PostgresEngine() implements Engine {
     static final String AS_OWNER =
             "runuser -u postgres -- $(ls -dv /usr/lib/postgresql/*/bin | tail -n 1)/";
     private static final String CONNECTION =
-            " \"host=$SERVER port=5432 user=postgres connect_timeout=2 tcp_user_timeout=5000\"";
+            " \"host=$SERVER port=5432 user=postgres connect_timeout=2 tcp_user_timeout=5000 keepalives_idle=5\"";
 
     @Override
     public String template() {
