@@ -65,9 +65,11 @@ class WritebackTest extends OnTwoNodes {
 
     @BeforeEach
     void beginLoad() {
-        pair.mark();
-        pair.primary().swap(); // A new mount has writeback again.
         pair.converges();
+        pair.mark();
+        Node primary = pair.primary();
+        primary.swap().becomes("SECOND Ready"); // A new mount has writeback again.
+        pair.peer(primary).becomes("PRIM Ready");
         pair.nodes().forEach(node -> node.neverLogged("<any>without writeback"));
         postgres = new Postgres(pair);
         postgres.begin();

@@ -22,7 +22,6 @@ import safekit.core.ha.generation.OverwritePlan;
 import safekit.core.ha.mirror.Control;
 import safekit.core.ha.mirror.Effect;
 import safekit.core.ha.mirror.Event;
-import safekit.core.ha.site.Move;
 import safekit.core.protocol.wire.Signal;
 import safekit.linux.clock.BootClock;
 import safekit.linux.fuse.FuseOptions;
