@@ -28,6 +28,9 @@ public final class ExtentTracker {
      */
     private static final int FRESH_MAX = 1_000_000;
 
+    /** Each append to the log flushes the disk, which would stall a sequential writer. */
+    private static final int EXTENTS_AHEAD = 7;
+
     private final int extentSize;
     private final int maxRecords;
     private final TreeMap<Integer, Extents> logs = new TreeMap<>();
@@ -137,16 +140,26 @@ public final class ExtentTracker {
 
     /**
      * What must be in the current log before this write passes. The place of the file comes first.
+     * A write that seems sequential also gets the next extents.
      */
     public List<LogRecord> missing(FileId file, long offset, long length) {
         var records = new ArrayList<LogRecord>();
         long last = isFresh(file) ? -1 : last(offset, length);
+        if (last > 0 && offset <= last * extentSize && followsLogged(file, last)) {
+            last += EXTENTS_AHEAD;
+        }
         for (long extent = offset / extentSize; extent <= last; extent++) {
             if (!currentLog.contains(file.number(), file.generation(), extent)) {
                 records.add(new LogRecord.Data(file, extent, 1));
             }
         }
         return bounded(records);
+    }
+
+    /** Whether this is the first extent after a logged one. */
+    private boolean followsLogged(FileId file, long extent) {
+        return currentLog.contains(file.number(), file.generation(), extent - 1)
+                && !currentLog.contains(file.number(), file.generation(), extent);
     }
 
     /**

@@ -97,8 +97,25 @@ class ExtentTrackerTest {
                 .containsExactly(new LogRecord.Data(file, 0, 1), new LogRecord.Data(file, 1, 1));
         tracker.logged(1, first);
         assertThat(tracker.missing(file, 0, 2 * EXTENT)).isEmpty();
-        assertThat(tracker.missing(file, 0, 2 * EXTENT + 1))
+        assertThat(tracker.missing(file, 2 * EXTENT + 1, 1))
                 .containsExactly(new LogRecord.Data(file, 2, 1));
+        assertThat(tracker.missing(file, 3 * EXTENT, 1))
+                .containsExactly(new LogRecord.Data(file, 3, 1));
+    }
+
+    @Test
+    void a_sequential_writer_waits_for_the_log_once_in_eight_extents() {
+        var tracker = new ExtentTracker(EXTENT, 1000, 1);
+        var file = new FileId(1, 0);
+        int appends = 0;
+        for (long offset = 0; offset < 80L * EXTENT; offset += 1000) {
+            if (!tracker.covers(1, 0, offset, 1000)) {
+                tracker.logged(1, tracker.missing(file, offset, 1000));
+                appends++;
+            }
+        }
+        assertThat(appends).isEqualTo(11);
+        assertThat(tracker.extents()).isEqualTo(81);
     }
 
     @Test
