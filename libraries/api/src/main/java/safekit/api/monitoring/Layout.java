@@ -129,7 +129,7 @@ public record Layout(
             return new Replication(
                     lan == null ? "" : lanName(lan, cluster),
                     config.replication().async().word(),
-                    config.replication().weakestCommit().word(),
+                    config.replication().effectiveCommit().word(),
                     config.directories().stream().map(each -> each.directory()).toList());
         }
     }

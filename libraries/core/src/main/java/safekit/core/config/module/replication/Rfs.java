@@ -67,6 +67,11 @@ public record Rfs(
                 .orElse(commit);
     }
 
+    /** The mode that describes what is safe. Writeback keeps a write only after a sync, too. */
+    public Commit effectiveCommit() {
+        return directories.stream().anyMatch(this::hasWriteback) ? Commit.SYNC : weakestCommit();
+    }
+
     /** Whether the kernel may cache the writes to a directory. An image has its own cache. */
     public boolean hasWriteback(ReplicatedDirectory directory) {
         return !directory.hasImage()

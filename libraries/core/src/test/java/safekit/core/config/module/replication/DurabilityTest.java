@@ -20,9 +20,11 @@ class DurabilityTest {
     }
 
     private static List<String> weakenings(String before, String after) {
-        return Durability.weakenings(
-                ModuleReader.read("before", before, Map.of()).usable().rfs(),
-                ModuleReader.read("after", after, Map.of()).usable().rfs());
+        return Durability.weakenings(rfs(before), rfs(after));
+    }
+
+    private static Rfs rfs(String xml) {
+        return ModuleReader.read("userconfig.xml", xml, Map.of()).usable().replication();
     }
 
     @ParameterizedTest
@@ -65,6 +67,14 @@ class DurabilityTest {
     void each_directory_is_compared_by_its_effective_settings(
             String rfs, String directory, String nextRfs, String nextDirectory, int count) {
         assertThat(weakenings(xml(rfs, directory), xml(nextRfs, nextDirectory))).hasSize(count);
+    }
+
+    @Test
+    void with_writeback_only_synced_writes_are_reported_as_safe() {
+        assertThat(rfs(xml("commit='write'", "writeback='on'")).effectiveCommit())
+                .isEqualTo(Rfs.Commit.SYNC);
+        assertThat(rfs(xml("writeback='on'", "writeback='off'")).effectiveCommit())
+                .isEqualTo(Rfs.Commit.WRITE);
     }
 
     @Test
