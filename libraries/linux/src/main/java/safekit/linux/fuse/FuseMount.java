@@ -2,9 +2,7 @@ package safekit.linux.fuse;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -13,6 +11,7 @@ import safekit.linux.concurrent.Threads;
 import safekit.linux.file.LowerFile;
 import safekit.linux.file.LowerTree;
 import safekit.linux.file.SecurityLabel;
+import safekit.linux.mount.CacheSettings;
 import safekit.linux.mount.Detach;
 import safekit.linux.mount.FuseConnections;
 import safekit.linux.mount.ImageUsers;
@@ -153,9 +152,10 @@ public final class FuseMount implements Closeable {
         var mounted = new FuseMount(directory, served, session, mount);
         try {
             session.start("fuse-" + module);
-            mounted.tuneCache("read_ahead_kb", READAHEAD_KIB);
+            var cache = new CacheSettings(mount);
+            cache.setReadahead(READAHEAD_KIB);
             if (served.options.writeback()) {
-                mounted.tuneCache("max_bytes", MAX_DIRTY_BYTES);
+                cache.limitDirtyData(MAX_DIRTY_BYTES);
             }
         } catch (IOException e) {
             mounted.close();
@@ -190,6 +190,7 @@ public final class FuseMount implements Closeable {
         if (image != null) {
             boolean _ = abort(directory);
             var _ = ImageUsers.kill(image);
+            new CacheSettings(image).removeDirtyLimit();
             MountCalls.detach(directory);
         }
     }
@@ -341,18 +342,6 @@ public final class FuseMount implements Closeable {
     private static @Nullable Mount topOfType(Path directory, String type) throws IOException {
         Mount top = MountTable.read().top(directory);
         return top != null && top.type().equals(type) ? top : null;
-    }
-
-    private void tuneCache(String setting, int value) {
-        Path path = Path.of("/sys/class/bdi", mount.device(), setting);
-        try {
-            Files.writeString(path, Integer.toString(value), StandardOpenOption.WRITE);
-        } catch (IOException refused) {
-            // In a container /sys is read-only, and max_bytes needs Linux 6.2. The defaults work
-            // too.
-            System.getLogger(FuseMount.class.getName())
-                    .log(System.Logger.Level.DEBUG, "cannot set {0}: {1}", path, refused);
-        }
     }
 
     /**

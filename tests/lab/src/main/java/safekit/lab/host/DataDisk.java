@@ -36,6 +36,9 @@ final class DataDisk {
     private DataDisk(Path image) {
         this.image = image;
         this.device = Shell.must("losetup", "--find", "--show", image.toString());
+        // A host that lost power may have left the dirty limit of its image on this device.
+        String cache = device.replace("/dev/", "/sys/block/") + "/bdi";
+        Shell.attempt("sh", "-c", "cd $0 && echo 100 >max_ratio && echo 0 >strict_limit", cache);
     }
 
     /** The disk of an archive that {@link #store} has written, as this image. */

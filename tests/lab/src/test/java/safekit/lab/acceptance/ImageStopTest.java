@@ -1,6 +1,7 @@
 package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -35,12 +36,28 @@ class ImageStopTest extends PlannedStopTest {
     }
 
     @Test
+    void a_fast_writer_cannot_fill_the_memory_with_dirty_pages() {
+        pair.paired();
+        String device = sh(node1, "basename $(findmnt -nro SOURCE replicated | tail -n 1)").strip();
+        assumeTrue(
+                node1.sh("test -w /sys/block/%s/bdi/max_bytes".formatted(device)).succeeded(),
+                "needs Linux 6.2");
+        String blocks =
+                sh(
+                        node1,
+                        "cd replicated; rm -rf closed; sync -f .; head -c 88M /dev/zero >large; cat /sys/fs/ext4/%s/delayed_allocation_blocks; rm large"
+                                .formatted(device));
+        assertThat(4096 * Long.parseLong(blocks.strip())).isLessThan(72 << 20);
+    }
+
+    @Test
     void the_local_disk_finishes_what_the_stop_script_leaves_for_a_slow_link() {
         pair.paired();
         limitLink("8mbit");
         String script = "safekit/private/modules/notes/bin/stop_prim";
-        sh(node1, "head -c 40M /dev/urandom >last");
-        sh(node1, "sed -i \"1a cp $PWD/last $PWD/replicated/last\" " + script);
+        sh(node1, "head -c 30M /dev/urandom >last");
+        // The script runs twice, and overwriting the file would wait for the link.
+        sh(node1, "sed -i \"1a cp -u $PWD/last $PWD/replicated/last\" " + script);
         node1.mark().swap().becomes("ALONE Ready");
         sh(
                 node1,

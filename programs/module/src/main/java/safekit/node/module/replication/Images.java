@@ -22,6 +22,7 @@ import safekit.linux.file.FileStatus;
 import safekit.linux.file.VolumeSpace;
 import safekit.linux.fuse.ChangeSink;
 import safekit.linux.fuse.FuseMount;
+import safekit.linux.mount.CacheSettings;
 import safekit.linux.mount.ImageUsers;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
@@ -37,6 +38,12 @@ import safekit.replication.ReplicatedDirectories;
  * without losing their caches. One thread mounts, syncs and unmounts; any thread may query.
  */
 final class Images {
+    /**
+     * Only this process can clean an image's dirty pages. If they filled the memory, it would stall
+     * in the kernel's reclaim, miss its heartbeats and cause a failover.
+     */
+    private static final int MAX_DIRTY_BYTES = 64 << 20;
+
     private final ModuleHome module;
     private final List<ReplicatedDirectory> directories;
     private final ReplicatedDirectories served;
@@ -78,6 +85,7 @@ final class Images {
                     throw new IOException(
                             "the image of %s was unmounted".formatted(each.directory()));
                 }
+                new CacheSettings(mount).limitDirtyData(MAX_DIRTY_BYTES);
                 ImageGuard guard = Objects.requireNonNull(guards.get(i));
                 var image = new MountedImage(PinnedMount.of(mount), guard);
                 synchronized (this) {
@@ -142,6 +150,7 @@ final class Images {
             } catch (IOException e) {
                 error = image.error().or(() -> Optional.of(String.valueOf(e.getMessage())));
             } finally {
+                new CacheSettings(pin.mount()).removeDirtyLimit();
                 synchronized (this) {
                     mounted.remove(image);
                 }
