@@ -170,8 +170,8 @@ public final class Trial implements AutoCloseable {
 
     private void disrupt(DatabaseCluster disrupted, String name, Kind... kinds) {
         new Disruptions(name, disrupted, pair.lab().client(), this::keepBusy)
-                .run(report, List.of(kinds), 1)
-                .forEach((kind, millis) -> samples.add(kind, name, "ms", millis.getFirst()));
+                .run(report, List.of(kinds), 0.5)
+                .forEach((kind, millis) -> samples.add(kind, name, "ms", millis));
     }
 
     /** Returns after one round. The clients go on until the server disconnects them. */

@@ -1,7 +1,6 @@
 package safekit.bench.outage;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,7 +8,6 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import safekit.bench.figures.Figure;
 import safekit.bench.figures.Report;
 import safekit.lab.host.Await;
 import safekit.lab.host.ClientHost;
@@ -39,7 +37,7 @@ public final class Disruptions {
     private final ClientHost client;
     private final Consumer<Node> load;
     private final Commits commits = new Commits();
-    private final Map<String, List<Double>> samples = new LinkedHashMap<>();
+    private final Map<String, Double> samples = new LinkedHashMap<>();
 
     /**
      * The target's name appears in the figures, and names the table that the client fills.
@@ -54,29 +52,17 @@ public final class Disruptions {
         this.client = client;
     }
 
-    /** Reports the figures of {@link #run}. */
-    public void measure(Report report, List<Kind> kinds, int rounds) {
-        run(report, kinds, rounds)
-                .forEach(
-                        (name, values) -> {
-                            Figure figure =
-                                    Figure.median(name + "." + target, "ms", values, List.of());
-                            report.add(figure);
-                            report.view(figure.at("_max", 100));
-                        });
-    }
-
-    /** Returns the outages in ms by kind, or fails if an acknowledged row is missing at the end. */
-    public Map<String, List<Double>> run(Report report, List<Kind> kinds, int rounds) {
+    /**
+     * Returns the outages in ms by kind, or fails if an acknowledged row is missing at the end.
+     *
+     * @param phase when to disrupt, as a fraction of the cluster's check period
+     */
+    public Map<String, Double> run(Report report, List<Kind> kinds, double phase) {
         cluster.restoreRedundancy();
         query(String.join(",", cluster.addresses()), "create table " + target + " (id bigint)");
         try (var _ = new InsertClient(client.network(), cluster.addresses(), target, commits)) {
-            for (int round = 0; round < rounds; round++) {
-                // Evenly spread moments give a fairer median than a few random ones.
-                Duration delay =
-                        cluster.checkPeriod().multipliedBy(2L * round + 1).dividedBy(2L * rounds);
-                kinds.forEach(kind -> disrupt(kind, delay));
-            }
+            var delay = Duration.ofMillis(Math.round(phase * cluster.checkPeriod().toMillis()));
+            kinds.forEach(kind -> disrupt(kind, delay));
         }
         String rows = query(commits.last().address(), "select id from " + target);
         List<Long> lost =
@@ -107,10 +93,10 @@ public final class Disruptions {
                 "the client commits again after the " + kind.label(),
                 DEADLINE,
                 () -> commits.count() > disrupted && commits.countAfterReconnect(before) >= STEADY);
-        addSample(kind.label(), commits.longestGapMillis(before));
+        samples.put(kind.label(), commits.longestGapMillis(before));
         if (kind == Kind.KILL && cluster instanceof SafeKitCluster safekit) {
             long killed = Long.parseLong(primary.sh("cat " + KILL_TIME).orThrow().out().strip());
-            addSample("kill_until_stop_prim", safekit.millisUntilStop(primary, killed));
+            samples.put("kill_until_stop_prim", safekit.millisUntilStop(primary, killed));
         }
     }
 
@@ -119,10 +105,6 @@ public final class Disruptions {
                         "read -r pid <%s/postmaster.pid && date +%%s%%N >%s && kill -KILL $pid"
                                 .formatted(cluster.dataDirectory(), KILL_TIME))
                 .orThrow();
-    }
-
-    private void addSample(String figure, double millis) {
-        samples.computeIfAbsent(figure, _ -> new ArrayList<>()).add(millis);
     }
 
     private String query(String hosts, String sql) {

@@ -24,6 +24,7 @@ final class Application {
     /** Returns when the application writes to this file. */
     Application(Node node, Path file) {
         this.node = node;
+        node.sh("rm -f %s %s".formatted(OUTPUT, STOP)).orThrow();
         List<String> line = Inside.worker(node.host(), SteadyWrites.class);
         line.addAll(List.of(file.toString(), STOP.toString()));
         node.host().launch(OUTPUT, line.toArray(String[]::new));

@@ -38,7 +38,7 @@ public final class DelayedResyncs {
 
     private Rates rates(int amount, boolean toEmptyNode) {
         var rates = new Rates();
-        for (int round = 0; round < (quick ? 1 : 3); round++) {
+        for (int round = 0; round < FullResyncs.ROUNDS; round++) {
             link.atEachDelay(delay -> rates.add(delay, amount / resync(toEmptyNode)));
         }
         return rates;

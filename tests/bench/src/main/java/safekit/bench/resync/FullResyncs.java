@@ -18,7 +18,7 @@ public final class FullResyncs {
     /** The names of all cases begin with this. */
     public static final String PREFIX = "full";
 
-    private static final int ROUNDS = 3;
+    static final int ROUNDS = 3;
 
     private final Report report;
     private final Field field;
@@ -130,21 +130,25 @@ rsync --daemon --config="$PWD/rsyncd.conf" </dev/null
         String device = "dev " + field.lan().hostInterface() + " root";
         field.time(
                 primary, "tc qdisc add " + device + " tbf rate 100mbit burst 128kb latency 50ms");
-        Measured plain = resyncWith("compression='off'");
-        Measured compressed = resyncWith("compression='on'");
+        var plain = new ArrayList<Measured>();
+        var compressed = new ArrayList<Measured>();
+        for (int round = 0; round < ROUNDS; round++) {
+            plain.add(resyncWith("compression='off'"));
+            compressed.add(resyncWith("compression='on'"));
+        }
         field.time(primary, "tc qdisc del " + device);
         report.add(
                 Figure.median(
-                        "full_compressed",
-                        "MiB/s",
-                        List.of(plain.wire() / compressed.seconds()),
-                        List.of(plain.wire() / plain.seconds())));
+                        "full_compressed_time",
+                        "s",
+                        compressed.stream().map(Measured::seconds).toList(),
+                        plain.stream().map(Measured::seconds).toList()));
         report.add(
                 Figure.median(
                         "full_compressed_wire",
                         "MiB",
-                        List.of(compressed.wire()),
-                        List.of(plain.wire())));
+                        compressed.stream().map(Measured::wire).toList(),
+                        plain.stream().map(Measured::wire).toList()));
     }
 
     private Measured resyncWith(String attributes) {

@@ -2,8 +2,10 @@ package safekit.bench.resync;
 
 import java.time.Duration;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Function;
 import safekit.bench.figures.Figure;
 import safekit.bench.figures.Report;
 import safekit.lab.product.Node;
@@ -143,15 +145,35 @@ public final class Resyncs {
         figures("equal_content", one, total());
     }
 
-    /**
-     * Measures the mean rate of an application over a whole full resync to an empty node. It is
-     * compared with the rates on the lone node before and on the pair afterwards.
-     */
+    /** The rates of an application around one resync, and the resync's seconds. */
+    private record Busy(double alone, double during, double paired, double seconds) {}
+
+    /** Alternates full resyncs to an empty node with an idle and a busy application. */
     private void application() {
         Node alone = alone();
         Node empty = field.other(alone);
         field.mirror.configure("async='second' commit='sync'");
-        field.wipe(empty);
+        var idle = new ArrayList<Double>();
+        var busy = new ArrayList<Busy>();
+        for (int round = 0; round < FullResyncs.ROUNDS; round++) {
+            field.wipe(empty);
+            idle.add(field.resynchronise(empty, "second", "fullsync").seconds());
+            alone();
+            field.wipe(empty);
+            busy.add(busyResync(alone, empty));
+            alone();
+        }
+        Function<Function<Busy, Double>, List<Double>> all =
+                value -> busy.stream().map(value).toList();
+        List<Double> during = all.apply(Busy::during);
+        report.add(
+                Figure.median("application_vs_alone", "writes/s", during, all.apply(Busy::alone)));
+        report.add(
+                Figure.median("application_vs_pair", "writes/s", during, all.apply(Busy::paired)));
+        report.add(Figure.median("application_resync_time", "s", all.apply(Busy::seconds), idle));
+    }
+
+    private Busy busyResync(Node alone, Node empty) {
         var time = Duration.ofSeconds(amounts.seconds());
         var application = new Application(alone, field.mirror.directory().resolve("application"));
         LocalDateTime warm = application.work(time);
@@ -163,19 +185,11 @@ public final class Resyncs {
         WriteHistory writes = application.stop();
         Stopwatch.Period resync =
                 Stopwatch.period(field.mirror.log(empty), Field.BEGINS, Field.ENDS);
-        List<Double> during = List.of(writes.rate(resync.from(), resync.to()));
-        List<Double> before = List.of(writes.rate(warm, started));
-        List<Double> after = List.of(writes.rate(paired, ended));
-        report.add(Figure.median("application_vs_alone", "writes/s", during, before));
-        report.add(Figure.median("application_vs_pair", "writes/s", during, after));
-        report.add(
-                Figure.median(
-                        "application_median_second",
-                        "writes/s",
-                        writes.eachSecond(resync),
-                        writes.eachSecond(new Stopwatch.Period(warm, started))));
-        rate("application_resync_time", "s", resync.seconds());
-        rate("application_resync_rate", "MiB/s", total() / resync.seconds());
+        return new Busy(
+                writes.rate(warm, started),
+                writes.rate(resync.from(), resync.to()),
+                writes.rate(paired, ended),
+                resync.seconds());
     }
 
     private int total() {

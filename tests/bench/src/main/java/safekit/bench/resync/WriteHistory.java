@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import safekit.bench.job.SteadyWrites;
 
 /** How many writes {@link SteadyWrites} had made at each time. */
@@ -20,14 +19,6 @@ final class WriteHistory {
                 writes.put(LocalDateTime.parse(words[0]), Long.parseLong(words[1]));
             }
         }
-    }
-
-    /** The rate in each second of the period, which shows stalls that the mean hides. */
-    List<Double> eachSecond(Stopwatch.Period period) {
-        return Stream.iterate(
-                        period.from(), at -> at.isBefore(period.to()), at -> at.plusSeconds(1))
-                .map(at -> rate(at, at.plusSeconds(1)))
-                .toList();
     }
 
     /** The mean number of writes per second between the two reports that enclose this period. */

@@ -91,7 +91,6 @@ final class DatabaseArea implements Area {
         if (part.equals(BACKUP)) {
             trial.measureBackup(BACKUP_ROUNDS * SECONDS);
         } else if (part.equals(DELAYED) || target == Target.IMAGE) {
-
             trial.scan();
             trial.measureWrites();
         } else {

@@ -1,9 +1,13 @@
 package safekit.bench.run;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import safekit.bench.figures.Figure;
 import safekit.bench.figures.Report;
 import safekit.bench.outage.DatabaseCluster;
 import safekit.bench.outage.Disruptions;
@@ -44,24 +48,43 @@ final class OutageArea implements Area {
         List<Kind> kinds =
                 Stream.of(Kind.values()).filter(kind -> parts.contains(kind.label())).toList();
         int rounds = Integer.getInteger("outage.rounds", request.quick() ? 3 : 11);
-        try (var pair = Pair.open(NotesModule.defaults().withArbiter(Duration.ofSeconds(2)))) {
-            BiConsumer<String, DatabaseCluster> measure =
-                    (target, cluster) ->
-                            new Disruptions(target, cluster, pair.lab().client(), _ -> {})
-                                    .measure(report, kinds, rounds);
-            if (targets.contains(SAFEKIT)) {
-                Area.telling(
-                        pair::describe, () -> measure.accept(SAFEKIT, new SafeKitCluster(pair)));
-            }
-            List<String> rivals = targets.stream().filter(name -> !name.equals(SAFEKIT)).toList();
-            if (!rivals.isEmpty() && hasPatroni(report, pair)) {
-                var patroni = new PatroniCluster(pair, List.of());
-                for (String target : rivals) {
-                    patroni.setTiming(target.equals(FASTEST) ? Timing.FASTEST : Timing.DEFAULT);
-                    Area.telling(patroni::describe, () -> measure.accept(target, patroni));
+        var samples = new LinkedHashMap<String, List<Double>>();
+        for (int round = 0; round < rounds; round++) {
+            // Evenly spread moments give a fairer median than a few random ones.
+            double phase = (round + 0.5) / rounds;
+            for (String target : round % 2 == 0 ? targets : targets.reversed()) {
+                for (var outage : outages(report, target, kinds, phase).entrySet()) {
+                    samples.computeIfAbsent(outage.getKey() + "." + target, _ -> new ArrayList<>())
+                            .add(outage.getValue());
                 }
             }
         }
+        samples.forEach(
+                (name, values) -> {
+                    Figure figure = Figure.median(name, "ms", values, List.of());
+                    report.add(figure);
+                    report.view(figure.at("_max", 100));
+                });
+    }
+
+    private static Map<String, Double> outages(
+            Report report, String target, List<Kind> kinds, double phase) {
+        var outages = new LinkedHashMap<String, Double>();
+        try (var pair = Pair.open(NotesModule.defaults().withArbiter(Duration.ofSeconds(2)))) {
+            Consumer<DatabaseCluster> disrupt =
+                    cluster ->
+                            outages.putAll(
+                                    new Disruptions(target, cluster, pair.lab().client(), _ -> {})
+                                            .run(report, kinds, phase));
+            if (target.equals(SAFEKIT)) {
+                Area.telling(pair::describe, () -> disrupt.accept(new SafeKitCluster(pair)));
+            } else if (hasPatroni(report, pair)) {
+                var patroni = new PatroniCluster(pair, List.of());
+                patroni.setTiming(target.equals(FASTEST) ? Timing.FASTEST : Timing.DEFAULT);
+                Area.telling(patroni::describe, () -> disrupt.accept(patroni));
+            }
+        }
+        return outages;
     }
 
     private static boolean hasPatroni(Report report, Pair pair) {
