@@ -9,8 +9,8 @@ import java.time.Duration;
  *     for a disk
  * @param writeback whether the kernel collects writes: an acknowledged write is safe after fsync
  *     only
- * @param dataSyncs whether each fsync of a file counts as fdatasync, which saves a commit of the
- *     journal below
+ * @param image whether it holds only an image. Direct I/O is then asynchronous, and fsync counts as
+ *     fdatasync, which saves a commit of the journal below
  * @param cacheTime how long the kernel keeps names and attributes; long, for nobody else changes
  *     the tree
  * @param requestTimeout after which the kernel ends the connection when a request is not answered,
@@ -22,7 +22,7 @@ import java.time.Duration;
 public record FuseOptions(
         int workers,
         boolean writeback,
-        boolean dataSyncs,
+        boolean image,
         Duration cacheTime,
         Duration requestTimeout,
         int maximumWrite) {
@@ -52,20 +52,20 @@ public record FuseOptions(
 
     /** These options with writeback on or off. */
     public FuseOptions writeback(boolean on) {
-        return new FuseOptions(workers, on, dataSyncs, cacheTime, requestTimeout, maximumWrite);
+        return new FuseOptions(workers, on, image, cacheTime, requestTimeout, maximumWrite);
     }
 
-    public FuseOptions dataSyncs(boolean on) {
+    public FuseOptions image(boolean on) {
         return new FuseOptions(workers, writeback, on, cacheTime, requestTimeout, maximumWrite);
     }
 
     /** These options with another request timeout. */
     public FuseOptions requestTimeout(Duration time) {
-        return new FuseOptions(workers, writeback, dataSyncs, cacheTime, time, maximumWrite);
+        return new FuseOptions(workers, writeback, image, cacheTime, time, maximumWrite);
     }
 
     /** These options with another greatest write. */
     public FuseOptions maximumWrite(int bytes) {
-        return new FuseOptions(workers, writeback, dataSyncs, cacheTime, requestTimeout, bytes);
+        return new FuseOptions(workers, writeback, image, cacheTime, requestTimeout, bytes);
     }
 }

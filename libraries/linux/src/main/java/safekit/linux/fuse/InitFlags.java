@@ -15,6 +15,13 @@ final class InitFlags {
      */
     static final int WRITEBACK = 1 << 16 /* WRITEBACK_CACHE */ | 1 << 3 /* ATOMIC_O_TRUNC */;
 
+    /**
+     * Lets a loop device have several requests in flight. Not for applications: the kernel then
+     * neither syncs an asynchronous direct write of a file that is open with O_DSYNC nor drops the
+     * cached pages that the write makes old.
+     */
+    static final int ASYNC_DIO = 1 << 15;
+
     /** Lets programs open files by handle. The kernel then looks up "." and "..". */
     static final int EXPORT_SUPPORT = 1 << 4;
 
@@ -28,9 +35,7 @@ final class InitFlags {
      * security.capability before each write.
      *
      * <p>Locks are left out, so the kernel manages them itself: only one node has applications that
-     * lock. ASYNC_DIO is left out because the kernel then neither syncs an asynchronous direct
-     * write of a file that is open with O_DSYNC nor drops the cached pages that the write makes
-     * old.
+     * lock.
      */
     static final int TAKEN =
             1 // ASYNC_READ

@@ -45,6 +45,7 @@ final class Negotiation {
             return BODY_BYTES;
         }
         int wanted = InitFlags.TAKEN | (options.writeback() ? InitFlags.WRITEBACK : 0);
+        wanted |= options.image() ? InitFlags.ASYNC_DIO : 0;
         wanted |= served.isSnapshot() ? InitFlags.EXPORT_SUPPORT : 0;
         Memory.putInt(at + 8, Math.max(readahead, MAXIMUM_READAHEAD));
         Memory.putInt(at + 12, wanted & offered);

@@ -157,7 +157,7 @@ final class WriteRequests {
         int descriptor = served.openFiles.of(x.request.longAt(0));
         boolean dataOnly =
                 (x.request.intAt(8) & DATA_ONLY) != 0
-                        || (x.request.opcode() == FuseOpcode.FSYNC && served.options.dataSyncs());
+                        || (x.request.opcode() == FuseOpcode.FSYNC && served.options.image());
         long node = x.request.node();
         served.closeErrors.synced(served.inode(node), descriptor);
         int refused = beginSync(x, served.inode(node), served.generation(node), dataOnly);

@@ -416,7 +416,7 @@ public final class DirectoryReplication implements Replication {
     /** A loop device turns each flush into an fsync, but needs only its data. */
     private FuseOptions mountOptions(int index) {
         return options.writeback(writeback.isChosen(index))
-                .dataSyncs(rfs.directories().get(index).hasImage());
+                .image(rfs.directories().get(index).hasImage());
     }
 
     /**
