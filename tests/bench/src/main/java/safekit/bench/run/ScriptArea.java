@@ -48,17 +48,22 @@ record ScriptArea(String name, String script, List<String> targets, String condi
 
     @Override
     public void measure(Report report, Area.Request request) {
-        for (String target : Area.select(request.targets(), "target", targets)) {
-            var samples = new LinkedHashMap<List<String>, List<Double>>();
-            for (String line : run(target, request.quick() ? 1 : 3)) {
-                List<String> words = List.of(line.split(" ", -1));
-                samples.computeIfAbsent(words.subList(0, 2), _ -> new ArrayList<>())
-                        .add(Double.valueOf(words.get(2)));
+        List<String> chosen = Area.select(request.targets(), "target", targets);
+        int rounds = request.quick() ? 1 : 3;
+        int runs = chosen.size() > 1 ? rounds : 1; // Several targets alternate.
+        var samples = new LinkedHashMap<List<String>, List<Double>>();
+        for (int run = 0; run < runs; run++) {
+            for (String target : run % 2 == 0 ? chosen : chosen.reversed()) {
+                for (String line : run(target, rounds / runs)) {
+                    List<String> words = List.of(line.split(" ", -1));
+                    samples.computeIfAbsent(words.subList(0, 2), _ -> new ArrayList<>())
+                            .add(Double.valueOf(words.get(2)));
+                }
             }
-            samples.forEach(
-                    (key, values) ->
-                            report.add(Figure.median(key.get(0), key.get(1), values, List.of())));
         }
+        samples.forEach(
+                (key, values) ->
+                        report.add(Figure.median(key.get(0), key.get(1), values, List.of())));
     }
 
     private List<String> run(String target, int rounds) {
