@@ -14,6 +14,12 @@ public record CommitWindow(long bytes, long nanos) {
     /** {@code commit="sync"}: 16 MiB and one second. */
     public static final CommitWindow SYNC = new CommitWindow(16 << 20, 1_000_000_000L);
 
+    /**
+     * {@link #SYNC} with writeback. The kernel keeps a saturated link's queue full, and each step
+     * of a commit would wait behind it.
+     */
+    public static final CommitWindow WRITEBACK = new CommitWindow(2 << 20, SYNC.nanos);
+
     /** Whether a change may be answered before the secondary has confirmed it. */
     public boolean answersEarly() {
         return nanos > 0;

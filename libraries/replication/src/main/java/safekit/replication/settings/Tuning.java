@@ -9,10 +9,10 @@ public final class Tuning {
     private volatile CommitWindow commit;
     private volatile ResyncSettings copy;
 
-    /** The windows of the directories that have their own, by position. They never change. */
-    private final Map<Integer, CommitWindow> ownWindows;
+    /** The windows of the directories that have their own, by position. */
+    private volatile Map<Integer, CommitWindow> ownWindows;
 
-    private final boolean hasEarlyDirectory;
+    private volatile boolean hasEarlyDirectory;
 
     /**
      * Takes the values of the configuration.
@@ -42,6 +42,8 @@ public final class Tuning {
     public void reconfigure(Tuning other) {
         copy = other.copy;
         commit = other.commit;
+        ownWindows = other.ownWindows;
+        hasEarlyDirectory = other.hasEarlyDirectory;
         acknowledgeOnReceipt = other.acknowledgeOnReceipt;
     }
 
@@ -50,7 +52,7 @@ public final class Tuning {
         return acknowledgeOnReceipt;
     }
 
-    CommitWindow commit(int directory) {
+    public CommitWindow commit(int directory) {
         return ownWindows.getOrDefault(directory, commit);
     }
 

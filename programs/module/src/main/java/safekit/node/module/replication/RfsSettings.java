@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
+import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.replication.CommitWindow;
 import safekit.linux.fuse.FuseOptions;
@@ -46,9 +48,12 @@ final class RfsSettings {
     static Tuning tuning(Rfs rfs) {
         var ownWindows = new HashMap<Integer, CommitWindow>();
         for (int at = 0; at < rfs.directories().size(); at++) {
-            Rfs.Commit own = rfs.directories().get(at).commit();
-            if (own != null) {
-                ownWindows.put(at, window(own));
+            ReplicatedDirectory directory = rfs.directories().get(at);
+            Rfs.Commit commit = Objects.requireNonNullElse(directory.commit(), rfs.commit());
+            if (commit == Rfs.Commit.SYNC && rfs.hasWriteback(directory)) {
+                ownWindows.put(at, CommitWindow.WRITEBACK);
+            } else if (commit != rfs.commit()) {
+                ownWindows.put(at, window(commit));
             }
         }
         return new Tuning(

@@ -7,7 +7,9 @@ import org.junit.jupiter.api.Test;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.replication.Rfs;
+import safekit.core.replication.CommitWindow;
 import safekit.linux.fuse.FuseOptions;
+import safekit.replication.settings.Tuning;
 
 class RfsSettingsTest {
     private static Rfs rfs(String attributes) {
@@ -38,6 +40,15 @@ class RfsSettingsTest {
                 .isEqualTo(65536);
         assertThat(RfsSettings.tuning(rfs("packetsize=\"32768\"")).copy().packetBytes())
                 .isEqualTo(32768);
+    }
+
+    @Test
+    void writeback_has_a_small_commit_window_that_follows_a_change_of_the_mode() {
+        Tuning tuning = RfsSettings.tuning(rfs("commit='sync' writeback='on'"));
+        assertThat(tuning.commit(0)).isEqualTo(CommitWindow.WRITEBACK);
+        tuning.reconfigure(RfsSettings.tuning(rfs("commit='write' writeback='on'")));
+        assertThat(tuning.commit(0)).isEqualTo(CommitWindow.WRITE);
+        assertThat(RfsSettings.tuning(rfs("commit='sync'")).commit(0)).isEqualTo(CommitWindow.SYNC);
     }
 
     @Test
