@@ -16,6 +16,7 @@ final class WriteRequests {
     private static final int WRITE_OF_CACHE = 1;
     private static final int WRITE_KILLS_PRIVILEGES = 4;
     private static final int DATA_ONLY = 1;
+    private static final int SEEK_SET = 0;
 
     private static final long WRITEBACK_BYTES = 4 << 20;
 
@@ -138,7 +139,11 @@ final class WriteRequests {
         Memory.putInt(x.answer.body() + 4, 0);
         // The kernel looks only at the error when it writes its pages back.
         boolean cached = (x.request.intAt(20) & WRITE_OF_CACHE) != 0;
-        return cached && count >= 0 && count < size ? -Errno.ENOSPC : count;
+        if (!cached || count < 0 || count == size) {
+            return count;
+        }
+        boolean tooLarge = Files.seek(descriptor, x.change.offset + size, SEEK_SET) < 0;
+        return tooLarge ? -Errno.EFBIG : -Errno.ENOSPC;
     }
 
     private int syncWritten(Exchange x, int descriptor, boolean dataOnly, JoinedReply reply) {

@@ -49,6 +49,18 @@ class CloseErrorsTest {
                 .isEqualTo("EFBIG ok ok");
     }
 
+    @Test
+    void a_write_across_the_largest_size_of_an_ext4_file_harms_no_other_file() throws IOException {
+        String script =
+                """
+                dd if=/dev/zero of=large bs=8k count=1 seek=$((2 ** 31 - 1)) conv=fsync,notrunc 2>&-
+                echo kept >other && sync other && cat other
+                """;
+        try (var served = ServedDirectory.writeback()) {
+            assertThat(ServedDirectory.run(served.mounted, "bash", "-c", script)).contains("kept");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void after_a_lost_write_nothing_is_read_from_below_or_synced(boolean early) throws IOException {
