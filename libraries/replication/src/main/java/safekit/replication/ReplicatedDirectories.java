@@ -262,6 +262,15 @@ public final class ReplicatedDirectories implements Closeable {
             if (!pins.get(i).isAttached() || mounts.get(i).hasEnded()) {
                 return Optional.of(paths.get(i) + " was unmounted");
             }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Describes a cached write that has failed, after which its directory must be mounted again.
+     */
+    public Optional<String> lostWrite() {
+        for (int i = 0; i < pins.size(); i++) {
             int errno = mounts.get(i).lostWrite();
             if (errno != 0) {
                 return Optional.of(

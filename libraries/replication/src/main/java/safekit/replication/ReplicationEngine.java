@@ -237,6 +237,11 @@ public final class ReplicationEngine implements AutoCloseable {
         barriers.finishWrites();
     }
 
+    /** Whether new changes are refused for a stop or switchover. Any thread may ask. */
+    public boolean isDraining() {
+        return primary.isDraining();
+    }
+
     private void saveFineMap(GenerationRecord own) {
         try {
             log.fine().save(own);

@@ -40,7 +40,7 @@ public final class Primary {
 
     private final Runnable diverged;
     private Runnable diskErrorListener = () -> {};
-    private boolean draining;
+    private volatile boolean draining;
 
     /**
      * Replication begins when a mount uses {@link #sink}.
@@ -79,6 +79,10 @@ public final class Primary {
     /** Refuses new changes, or accepts them again. The caller holds the lock. */
     public void setDraining(boolean on) {
         draining = on;
+    }
+
+    public boolean isDraining() {
+        return draining;
     }
 
     /**

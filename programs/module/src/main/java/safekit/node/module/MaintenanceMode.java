@@ -19,7 +19,7 @@ final class MaintenanceMode {
     /** The families whose start script a repair has skipped, until their stop script runs. */
     private final Set<Family> skipped = EnumSet.noneOf(Family.class);
 
-    private Directive directive;
+    private volatile Directive directive;
 
     /** When the observation began, or the module was last seen changing its state. */
     private long observedSince = System.nanoTime();
@@ -43,7 +43,7 @@ final class MaintenanceMode {
         return directive.supervision() != Supervision.SUSPENDED;
     }
 
-    /** Whether their results and the loss of the primary may trigger actions. */
+    /** Whether their results and the loss of the primary may trigger actions. For any thread. */
     boolean acts() {
         return directive.supervision() == Supervision.ACTIVE;
     }

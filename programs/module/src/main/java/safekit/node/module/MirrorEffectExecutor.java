@@ -116,7 +116,10 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         failovers = new FailoverFigures(parts.board());
         disk = new DiskWatch(replication.probe(), setup.config().replication(), parts, loop);
         if (rfs != null) {
-            parts.problems().addSource("the mounts", replication::checkMounts);
+            parts.problems()
+                    .addSource(
+                            "the mounts",
+                            () -> replication.checkMounts(parts.maintenance().acts()));
         }
         rivalKey =
                 new StoredRivalKey(

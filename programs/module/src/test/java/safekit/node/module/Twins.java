@@ -155,7 +155,7 @@ final class Twins implements Replication {
     }
 
     @Override
-    public List<Problem> checkMounts() {
+    public List<Problem> checkMounts(boolean supervised) {
         return List.of();
     }
 }

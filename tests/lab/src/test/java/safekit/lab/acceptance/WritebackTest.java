@@ -67,6 +67,7 @@ class WritebackTest extends OnTwoNodes {
     void beginLoad() {
         pair.converges();
         pair.mark();
+        pair.nodes().forEach(node -> node.sh("rm -f var/modules/*/writeback.paused").orThrow());
         Node primary = pair.primary();
         primary.swap().becomes("SECOND Ready"); // A new mount has writeback again.
         pair.peer(primary).becomes("PRIM Ready");
@@ -145,6 +146,19 @@ class WritebackTest extends OnTwoNodes {
 
     @Test
     @Order(3)
+    void a_passing_shortage_causes_one_failover_on_each_node_at_most() {
+        Node first = pair.primary();
+        fill(first, 100);
+        pair.peer(first).becomes("PRIM Ready");
+        freeAndVerify();
+        first.mark();
+        pair.peer(first).swap();
+        first.logged("<any>without writeback, because a volume was nearly full<any>");
+        first.becomes("PRIM Ready");
+    }
+
+    @Test
+    @Order(4)
     void a_failing_volume_loses_no_commit() {
         Node primary = pair.primary();
         Objects.requireNonNull(volumes.get(primary)).refuseWrites();

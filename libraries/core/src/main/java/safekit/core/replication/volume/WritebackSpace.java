@@ -1,5 +1,7 @@
 package safekit.core.replication.volume;
 
+import java.time.Duration;
+
 /**
  * Decides whether a volume has enough space for writeback. A cached write cannot tell the
  * application that the volume is full, and a database survives that only through crash recovery,
@@ -17,6 +19,11 @@ public final class WritebackSpace {
     /** Whether a directory may be mounted with writeback. */
     public static boolean isAmple(long free) {
         return free >= AMPLE_BYTES;
+    }
+
+    /** Whether writeback stays off this long after it was given up. The clock may have been set. */
+    public static boolean isPaused(Duration elapsed) {
+        return elapsed.abs().compareTo(Duration.ofDays(1)) < 0;
     }
 
     /**

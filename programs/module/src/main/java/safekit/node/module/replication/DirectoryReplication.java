@@ -101,7 +101,7 @@ public final class DirectoryReplication implements Replication {
                 new QuarantineRequests(
                         new Quarantines(setup.home().quarantine()), directories(), journal);
         images = new Images(setup.home(), rfs, served, journal);
-        writeback = new WritebackVolumes(rfs, served);
+        writeback = new WritebackVolumes(setup.home(), rfs, served);
         Files.deleteIfExists(setup.home().opened());
         if (generation.get().guarded()) {
             served.protection();
@@ -347,18 +347,27 @@ public final class DirectoryReplication implements Replication {
     }
 
     @Override
-    public List<Problem> checkMounts() throws IOException {
-        Optional<String> shortage = writeback.check(); // It may wait for the disk.
-        synchronized (this) {
-            if (watched) {
-                Optional<String> failure = served.mountFailure();
-                failure = failure.isPresent() ? failure : images.failure();
-                failure = failure.isPresent() ? failure : shortage;
-                watched = failure.isEmpty();
-                failure.ifPresent(Objects.requireNonNull(events)::mountFailed);
-            }
+    public List<Problem> checkMounts(boolean supervised) throws IOException {
+        Optional<String> shortage = writeback.check().filter(_ -> supervised);
+        // A drain refuses the cached writes of programs that have survived the stop scripts.
+        if (!engine().isDraining() && reportFailure(shortage)) {
+            writeback.pause();
         }
         return images.problems();
+    }
+
+    /** Does not wait for a disk. Returns whether writeback is the cause of a new failure. */
+    private synchronized boolean reportFailure(Optional<String> shortage) throws IOException {
+        if (!watched) {
+            return false;
+        }
+        Optional<String> ofWriteback = served.lostWrite().or(() -> shortage);
+        Optional<String> failure = served.mountFailure();
+        failure = failure.isPresent() ? failure : images.failure();
+        failure = failure.isPresent() ? failure : ofWriteback;
+        watched = failure.isEmpty();
+        failure.ifPresent(Objects.requireNonNull(events)::mountFailed);
+        return ofWriteback.isPresent();
     }
 
     private synchronized void setWatched(boolean now) {

@@ -108,8 +108,10 @@ public interface Replication extends AutoCloseable {
     /**
      * Reports a failed mount to {@link Events}, and returns the problems of the images. Any thread
      * may call it, and it may wait for a disk.
+     *
+     * @param supervised false during maintenance, when a lack of space is no reason to restart
      */
-    List<Problem> checkMounts() throws IOException;
+    List<Problem> checkMounts(boolean supervised) throws IOException;
 
     /** Starts computing an answer. Returns why that is impossible, or an empty text. */
     String begin(DataQuestion question);

@@ -1,6 +1,10 @@
 package safekit.node.module.replication;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,19 +13,22 @@ import java.util.function.Consumer;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.replication.volume.WritebackSpace;
+import safekit.node.home.ModuleHome;
 import safekit.replication.ReplicatedDirectories;
 
 /**
  * Chooses the directories that are mounted with writeback, and watches their volumes. Thread-safe.
  */
 final class WritebackVolumes {
+    private final Path pauseFile;
     private final Rfs rfs;
     private final ReplicatedDirectories served;
 
     /** The free bytes at the last check, by the position of each directory that has writeback. */
     private final Map<Integer, Long> free = new HashMap<>();
 
-    WritebackVolumes(Rfs rfs, ReplicatedDirectories served) {
+    WritebackVolumes(ModuleHome home, Rfs rfs, ReplicatedDirectories served) {
+        pauseFile = home.userVar().resolve("writeback.paused");
         this.rfs = rfs;
         this.served = served;
     }
@@ -36,13 +43,33 @@ final class WritebackVolumes {
         for (int i = 0; i < directories.size(); i++) {
             if (rfs.hasWriteback(directories.get(i))) {
                 long bytes = served.space(i).freeBytes();
-                if (WritebackSpace.isAmple(bytes)) {
-                    free.put(i, bytes);
-                } else {
+                if (!WritebackSpace.isAmple(bytes)) {
                     log.accept(shortage(i, bytes) + ", so it is mounted without writeback");
+                } else if (isPaused()) {
+                    log.accept(
+                            "%s is mounted without writeback, because a volume was nearly full or failed in the last 24 hours. To allow it at the next start or switchover, run: rm %s"
+                                    .formatted(served.path(i), pauseFile));
+                } else {
+                    free.put(i, bytes);
                 }
             }
         }
+    }
+
+    private boolean isPaused() throws IOException {
+        return Files.exists(pauseFile)
+                && WritebackSpace.isPaused(
+                        Duration.between(
+                                Files.getLastModifiedTime(pauseFile).toInstant(), Instant.now()));
+    }
+
+    /**
+     * Keeps the next mounts from using writeback. The cause may have vanished by then, as the files
+     * of a large sort do, and each retry would cause another failover. An empty file needs no
+     * space.
+     */
+    void pause() throws IOException {
+        Files.write(pauseFile, new byte[0]);
     }
 
     synchronized boolean isChosen(int index) {
