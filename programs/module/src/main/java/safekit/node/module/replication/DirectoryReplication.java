@@ -349,8 +349,7 @@ public final class DirectoryReplication implements Replication {
     @Override
     public List<Problem> checkMounts(boolean supervised) throws IOException {
         Optional<String> shortage = writeback.check().filter(_ -> supervised);
-        // A drain refuses the cached writes of programs that have survived the stop scripts.
-        if (!engine().isDraining() && reportFailure(shortage)) {
+        if (reportFailure(shortage)) {
             writeback.pause();
         }
         return images.problems();
@@ -358,7 +357,8 @@ public final class DirectoryReplication implements Replication {
 
     /** Does not wait for a disk. Returns whether writeback is the cause of a new failure. */
     private synchronized boolean reportFailure(Optional<String> shortage) throws IOException {
-        if (!watched) {
+        // A drain refuses the cached writes of programs that have survived the stop scripts.
+        if (!watched || engine().isDraining()) {
             return false;
         }
         Optional<String> ofWriteback = served.lostWrite().or(() -> shortage);
