@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIf;
 import safekit.lab.host.Await;
+import safekit.lab.host.Outcome;
 import safekit.lab.host.SmallDisk;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
@@ -146,9 +147,14 @@ class WritebackTest extends OnTwoNodes {
 
     @Test
     @Order(3)
-    void a_passing_shortage_causes_one_failover_on_each_node_at_most() {
+    void a_passing_shortage_causes_one_failover_on_each_node_at_most_and_none_in_maintenance() {
         Node first = pair.primary();
+        first.order("maintenance", "on", "--for", "1h");
         fill(first, 100);
+        Outcome _ = first.safekit("status"); // It runs the checks.
+        postgres.awaitProgress(RECOVERY);
+        first.neverLogged("Action stopstart<any>");
+        first.order("maintenance", "off");
         pair.peer(first).becomes("PRIM Ready");
         freeAndVerify();
         first.mark();

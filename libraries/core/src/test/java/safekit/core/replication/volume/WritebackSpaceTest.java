@@ -2,6 +2,7 @@ package safekit.core.replication.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,5 +20,11 @@ class WritebackSpaceTest {
             long beforeMib, long nowMib, boolean ends) {
         assertThat(WritebackSpace.isRunningOut(beforeMib << 20, nowMib << 20)).isEqualTo(ends);
         assertThat(ends && WritebackSpace.isAmple(nowMib << 20)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "23, true", "24, false", "-1, true", "-8760, false"})
+    void a_pause_lasts_a_day_even_if_the_clock_was_set_back(long hours, boolean paused) {
+        assertThat(WritebackSpace.isPaused(Duration.ofHours(hours))).isEqualTo(paused);
     }
 }
