@@ -1,8 +1,11 @@
 package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import safekit.lab.product.Node;
@@ -42,6 +45,9 @@ class ImageStopTest extends PlannedStopTest {
         assumeTrue(
                 node1.sh("test -w /sys/block/%s/bdi/max_bytes".formatted(device)).succeeded(),
                 "needs Linux 6.2");
+        assumeFalse(
+                Files.exists(Path.of("/sys/fs/cgroup/cgroup.controllers")),
+                "with cgroup v2, the limit depends on the memory");
         String blocks =
                 sh(
                         node1,

@@ -85,7 +85,7 @@ final class Images {
                     throw new IOException(
                             "the image of %s was unmounted".formatted(each.directory()));
                 }
-                new CacheSettings(mount).limitDirtyData(MAX_DIRTY_BYTES);
+                new CacheSettings(mount).limitDirtyBlocks(MAX_DIRTY_BYTES);
                 ImageGuard guard = Objects.requireNonNull(guards.get(i));
                 var image = new MountedImage(PinnedMount.of(mount), guard);
                 synchronized (this) {
