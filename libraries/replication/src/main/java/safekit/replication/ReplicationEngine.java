@@ -237,9 +237,9 @@ public final class ReplicationEngine implements AutoCloseable {
         barriers.finishWrites();
     }
 
-    /** Whether new changes are refused for a stop or switchover. Any thread may ask. */
-    public boolean isDraining() {
-        return primary.isDraining();
+    /** Whether this node is stopping, switching over or deposed. Any thread may ask. */
+    public boolean refusesChanges() {
+        return primary.refusesChanges();
     }
 
     private void saveFineMap(GenerationRecord own) {

@@ -81,8 +81,8 @@ public final class Primary {
         draining = on;
     }
 
-    public boolean isDraining() {
-        return draining;
+    public boolean refusesChanges() {
+        return draining || sender.acknowledgesNothing();
     }
 
     /**

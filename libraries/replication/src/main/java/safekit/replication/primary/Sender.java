@@ -55,8 +55,8 @@ public final class Sender {
     private long session;
     private boolean replicating;
 
-    /** Whether the rule is PAIRED. */
-    private volatile boolean paired;
+    /** The last rule that the state machine has set. Read without the lock. */
+    private volatile Outstanding.Rule lastRule = Outstanding.Rule.NOTHING;
 
     private boolean quiescing;
     private long checkpoints;
@@ -188,7 +188,16 @@ public final class Sender {
             flight = new OperationsInFlight(clock, latencies);
         }
         flight.outstanding().rule(rule);
-        paired = rule == Outstanding.Rule.PAIRED;
+        lastRule = rule;
+    }
+
+    private boolean isPaired() {
+        return lastRule == Outstanding.Rule.PAIRED;
+    }
+
+    /** Whether this node has lost its role, or has none yet. Any thread may ask. */
+    boolean acknowledgesNothing() {
+        return lastRule == Outstanding.Rule.NOTHING;
     }
 
     public long session() {
@@ -312,7 +321,7 @@ public final class Sender {
      */
     public long replicaAwareSession() {
         Link to = link;
-        return paired && to != null && to.peerSupportsReplicas() ? session : 0;
+        return isPaired() && to != null && to.peerSupportsReplicas() ? session : 0;
     }
 
     public void put(Signal signal) {
@@ -396,7 +405,7 @@ public final class Sender {
         if (to == null) {
             return;
         }
-        if (paired && (awaited || !settings.answersEarly())) {
+        if (isPaired() && (awaited || !settings.answersEarly())) {
             to.flush();
         } else {
             to.flushLater();
@@ -427,7 +436,7 @@ public final class Sender {
         long sequence = flight.outstanding().begin(clock.getAsLong());
         window.sent(Flow.RESYNC, sequence, operation.remaining(), now());
         queue(sequence, operation);
-        if (resyncing() || (paired && settings.answersEarly())) {
+        if (resyncing() || (isPaired() && settings.answersEarly())) {
             flush(false);
         } else {
             flushSoon();

@@ -357,11 +357,14 @@ public final class DirectoryReplication implements Replication {
 
     /** Does not wait for a disk. Returns whether writeback is the cause of a new failure. */
     private synchronized boolean reportFailure(Optional<String> shortage) throws IOException {
-        // A drain refuses the cached writes of programs that have survived the stop scripts.
-        if (!watched || engine().isDraining()) {
+        if (!watched) {
             return false;
         }
         Optional<String> ofWriteback = served.lostWrite().or(() -> shortage);
+        // A node that gives up its role refuses cached writes itself, and is about to unmount.
+        if (engine().refusesChanges()) {
+            return false;
+        }
         Optional<String> failure = served.mountFailure();
         failure = failure.isPresent() ? failure : images.failure();
         failure = failure.isPresent() ? failure : ofWriteback;
