@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import { api, result } from '../api/client';
-import { queryClient, sessionQuery } from '../api/queries';
+import { reload, sessionQuery } from '../api/queries';
 
 /** Requests and commands spell the roles differently from results. */
 export const ROLE_WORDS = { MONITOR: 'Monitor', CONTROL: 'Control', ADMIN: 'Admin' } as const;
@@ -34,7 +34,7 @@ export interface DialogProps {
 /** Sends a change and reloads what it affects, which includes the user's own session. */
 export async function change<T>(request: Promise<{ data?: T }>) {
   const answer = await result(request);
-  void queryClient.invalidateQueries({ queryKey: ['accounts'] });
-  void queryClient.invalidateQueries({ queryKey: sessionQuery.queryKey });
+  void reload({ queryKey: ['accounts'] });
+  void reload({ queryKey: sessionQuery.queryKey });
   return answer;
 }

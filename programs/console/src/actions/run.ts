@@ -1,7 +1,7 @@
 import { api, result } from '../api/client';
 import { ApiError } from '../api/errors';
 import { type Job, runJob } from '../api/jobs';
-import { queryClient, statusQuery } from '../api/queries';
+import { queryClient, reload, statusQuery } from '../api/queries';
 import { type ModuleView, nodeNames } from '../live/moduleView';
 import { type Action, expectedStates, stopsFirst, SWITCHES } from './action';
 import { announce, dismiss } from './announcements';
@@ -35,7 +35,7 @@ export async function runAction(wanted: Action, seen: ModuleView | undefined, ti
       params: { path: { module: action.module } },
       body: { value: action.kind.endsWith('On') ? 'on' : 'off', expect },
     });
-    await queryClient.invalidateQueries(statusQuery);
+    await reload(statusQuery);
     announce({ node: action.node, title });
     return;
   }

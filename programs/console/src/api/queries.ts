@@ -1,4 +1,4 @@
-import { QueryClient, queryOptions } from '@tanstack/react-query';
+import { QueryClient, type QueryFilters, queryOptions } from '@tanstack/react-query';
 import { languageQuery } from '../locales/query';
 import { api, result } from './client';
 
@@ -9,6 +9,24 @@ export const queryClient = new QueryClient({
     mutations: { networkMode: 'always' },
   },
 });
+
+/**
+ * Repeats queries after a change. Invalidation alone does not repeat a query whose first request is
+ * still under way, although that answer may be older than the change.
+ */
+export async function reload(filters: QueryFilters): Promise<void> {
+  const loading = queryClient
+    .getQueryCache()
+    .findAll({ ...filters, fetchStatus: 'fetching' })
+    .filter(({ state }) => state.data === undefined);
+  await Promise.all([
+    queryClient.invalidateQueries(filters),
+    ...loading.map(async ({ queryKey, promise }) => {
+      await Promise.allSettled([promise]);
+      await queryClient.invalidateQueries({ queryKey, exact: true });
+    }),
+  ]);
+}
 
 export const statusQuery = queryOptions({
   queryKey: ['status'],

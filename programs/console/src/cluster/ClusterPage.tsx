@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate, useNavigate } from 'react-router';
 import { api, result } from '../api/client';
-import { queryClient } from '../api/queries';
+import { reload } from '../api/queries';
 import type { Schema } from '../api/types';
 import { apiUrl } from '../api/urls';
 import { own } from '../live/cluster';
@@ -60,7 +60,7 @@ export function ClusterPage() {
           status={status.data}
           onDone={(done) => {
             setReport({ ...done, unconfirmed: t('unconfigure.unconfirmed') });
-            void queryClient.invalidateQueries();
+            void reload({});
           }}
           onClose={() => setUnconfiguring(false)}
         />

@@ -3,7 +3,7 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, result } from '../api/client';
-import { queryClient } from '../api/queries';
+import { reload } from '../api/queries';
 import type { Schema } from '../api/types';
 import { LeaveGuard } from '../ui/LeaveGuard';
 import { Loaded } from '../ui/Loaded';
@@ -54,7 +54,7 @@ function Steps(props: { file: SavedFile; machine: Schema<'NodeAddresses'>; onRel
       setSaved(await saveFile(text, saved));
       return applyPlan(plan, text);
     },
-    onSettled: () => void queryClient.invalidateQueries(),
+    onSettled: () => void reload({}),
   });
   const validation = planning.data?.impact.validation;
   const plan = validation?.valid ? planning.data : undefined;

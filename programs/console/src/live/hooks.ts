@@ -1,6 +1,6 @@
 import { type QueryKey, useQuery, type UseQueryOptions } from '@tanstack/react-query';
 import { useEffect, useEffectEvent, useRef, useSyncExternalStore } from 'react';
-import { statusQuery } from '../api/queries';
+import { reload, statusQuery } from '../api/queries';
 import { type ClusterEvent, type Instance, own } from './cluster';
 import { liveState, type LiveState, onEvent, onLiveState } from './stream';
 
@@ -50,7 +50,7 @@ export function useLiveQuery<T, Key extends QueryKey>(
   concerns: (event: ClusterEvent) => boolean,
 ) {
   const query = useQuery(options);
-  useRefresh(async () => options.enabled !== false && query.refetch(), concerns);
+  useRefresh(() => reload({ queryKey: options.queryKey, exact: true }), concerns);
   return query;
 }
 

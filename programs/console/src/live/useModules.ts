@@ -1,6 +1,6 @@
 import { useQueries } from '@tanstack/react-query';
 import { api, result } from '../api/client';
-import { layoutQuery, queryClient } from '../api/queries';
+import { layoutQuery, reload } from '../api/queries';
 import type { Schema } from '../api/types';
 import { useLive, useRefresh, useStatus } from './hooks';
 import { moduleNames, type ModuleView, moduleView } from './moduleView';
@@ -23,7 +23,7 @@ function useLayouts(status?: Schema<'ClusterStatus'>): Schema<'LayoutModule'>[] 
 /** Keeps the layouts current. A configuration has no event of its own, but it runs as a job. */
 export function useLayoutUpdates() {
   useRefresh(
-    () => queryClient.invalidateQueries({ queryKey: layoutQuery.queryKey }),
+    () => reload({ queryKey: layoutQuery.queryKey }),
     ({ type, state }) => type === 'NODE' || type === 'REMOVED' || state === 'SUCCEEDED',
   );
 }

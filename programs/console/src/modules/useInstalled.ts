@@ -1,7 +1,7 @@
 import { useQueries } from '@tanstack/react-query';
 import { useRef } from 'react';
 import { api, result } from '../api/client';
-import { queryClient } from '../api/queries';
+import { reload } from '../api/queries';
 import type { Schema } from '../api/types';
 import { useEvents } from '../live/hooks';
 import type { ModuleConfig, NodeModules } from './installed';
@@ -19,7 +19,7 @@ async function readModules(node: string): Promise<ModuleConfig[]> {
 }
 
 export function refreshModules(): Promise<void> {
-  return queryClient.invalidateQueries({ queryKey: ['modules-page'] });
+  return reload({ queryKey: ['modules-page'] });
 }
 
 /** A job on one node, such as -E, can change all of them. A burst of events causes one refresh. */

@@ -1,7 +1,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import { api, result } from '../api/client';
 import { runJob } from '../api/jobs';
-import { queryClient } from '../api/queries';
+import { reload } from '../api/queries';
 import type { Schema } from '../api/types';
 import { type Draft, mailBody, programBody, webhookBody } from './draft';
 
@@ -16,7 +16,7 @@ export const notificationsQuery = queryOptions({
 /** Sends a change and returns its warnings, such as the nodes that have not received it. */
 async function change(request: Promise<{ data?: Schema<'Changed'> }>): Promise<string[]> {
   const { warnings } = await result(request);
-  await queryClient.invalidateQueries({ queryKey: notificationsQuery.queryKey });
+  await reload({ queryKey: notificationsQuery.queryKey });
   return warnings;
 }
 

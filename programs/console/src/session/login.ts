@@ -1,7 +1,7 @@
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { useEffect, useSyncExternalStore } from 'react';
 import { send } from '../api/client';
-import { queryClient, sessionQuery } from '../api/queries';
+import { reload, sessionQuery } from '../api/queries';
 import { isLoginRequired, noteInput, noteLogin, onLoginChange } from '../api/session';
 import { serviceUrl } from '../api/urls';
 
@@ -35,8 +35,8 @@ function resume() {
   noteInput();
   noteLogin();
   // Reads have waited for the login, but checks that are sent as POST have failed.
-  void queryClient.invalidateQueries({ predicate: (query) => query.state.error !== null });
-  void queryClient.invalidateQueries({ queryKey: sessionQuery.queryKey });
+  void reload({ predicate: (query) => query.state.error !== null });
+  void reload({ queryKey: sessionQuery.queryKey });
 }
 
 export async function logIn(username: string, password: string) {

@@ -4,7 +4,7 @@ import { encodeText } from '../api/base64';
 import { api, result } from '../api/client';
 import { hasCode } from '../api/errors';
 import { type Job, runJob } from '../api/jobs';
-import { layoutQuery, queryClient } from '../api/queries';
+import { layoutQuery, reload } from '../api/queries';
 import type { Schema } from '../api/types';
 import { type Edit, NO_EDITS, withoutEdit } from './draft';
 import { savedQuery } from './saved';
@@ -42,7 +42,7 @@ export function useSubmission(editing: Editing) {
       const body = { nodes: nodes.join(','), strict: !force };
       const request = api().POST('/modules/{module}/config/apply', { params, body });
       const exported = (await runJob(request, undefined, setJob)).result;
-      await queryClient.invalidateQueries({ queryKey: layoutQuery.queryKey });
+      await reload({ queryKey: layoutQuery.queryKey });
       return { exported: exported as Schema<'ExportedModule'> };
     },
   });
@@ -67,7 +67,7 @@ async function save({ module, saved, draft, setDraft }: Editing) {
   } catch (error) {
     throw hasCode(error, 'OUTDATED') ? new OutdatedError() : error;
   } finally {
-    await queryClient.invalidateQueries({ queryKey: savedQuery(module).queryKey });
+    await reload({ queryKey: savedQuery(module).queryKey });
     setDraft(rest);
   }
 }
