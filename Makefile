@@ -15,8 +15,8 @@ SIM = $(JDK25)/bin/java -XX:+UseSerialGC -cp libraries/core/target/classes:tests
 BENCH = $(JDK25)/bin/java --enable-native-access=safekit.lab -p tests/lab/target/classes:tests/bench/target/classes \
     $(if $(BEFORE),-Dsafekit.before=target/before/target/safekit) -m safekit.bench/safekit.bench.run.Main
 NPM_RUN := packaging/npm-run
-# packaging/prepare puts Node.js there if the machine has no suitable version.
-export PATH := $(CURDIR)/target/nodejs/bin:$(PATH)
+# packaging/prepare puts Maven and Node.js there if the machine has no suitable version.
+export PATH := $(CURDIR)/target/maven/bin:$(CURDIR)/target/nodejs/bin:$(PATH)
 BUILT := target/safekit/Application_Modules/demo/notes.safe
 CORPUS := tests/architecture/src/test/corpus
 PARSERS := $(notdir $(wildcard $(CORPUS)/*))

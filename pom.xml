@@ -38,12 +38,12 @@
     <maven.compiler.release>25</maven.compiler.release>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <spotless.version>3.2.1</spotless.version>
-    <google-java-format.version>1.35.0</google-java-format.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <spotless.version>3.12.0</spotless.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <!-- The directory of each part for what is built. -->
     <part.output>target</part.output>
     <!-- Words given to the test JVM, so that a test part can add its own. -->
@@ -52,8 +52,7 @@
     <test.fixtures>${project.basedir}/src/test/java</test.fixtures>
     <!-- Most tests end before Java's slower second compiler has paid off. Parts that compute say 4. -->
     <test.compiler.level>1</test.compiler.level>
-    <!-- So many test classes of a part run side by side, each in a JVM of its own. With more than one
-         the tests are looked for in Maven's JVM, which must be as new as they are: `make part`. -->
+    <!-- So many test classes of a part run side by side, each in a JVM of its own. -->
     <test.processes>1</test.processes>
     <!-- tests/run gives each suite its own directory. -->
     <test.reports>${project.build.directory}/surefire-reports</test.reports>
@@ -114,24 +113,29 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
-          <version>3.4.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <executions>
-            <!-- Maven on Java 17 cannot pack a module of Java 25; packaging/ packs with JDK 25's jar. -->
+            <!-- packaging/dist builds the jars, with the version in their manifests. -->
             <execution>
               <id>default-jar</id>
               <phase>none</phase>
@@ -141,7 +145,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler.level} ${test.jvm.arguments}</argLine>
             <forkCount>${test.processes}</forkCount>
@@ -165,18 +169,27 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- Maven itself may run on Java 17: compiler and tests use the installed JDK 25. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
         <executions>
           <execution>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <version>[25,26)</version>
+              <rules>
+                <requireJavaVersion>
+                  <version>[25,26)</version>
+                  <message>SafeKit is built with JDK 25. Run: export JAVA_HOME=$(packaging/jdk)</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>SafeKit is built with Maven 3.10 or later. `make prepare-test` puts one into target/maven/bin, where make finds it.</message>
+                </requireMavenVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -184,16 +197,13 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic</arg>
             <arg>-Werror</arg>
-            <!-- Each compiler ends before Java's slower second compiler has paid off: half the time. -->
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
         </configuration>
         <executions>
@@ -207,6 +217,22 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>${spotless.version}</version>
+        <configuration>
+          <java>
+            <includes>
+              <include>src/*/java/**/*.java</include>
+            </includes>
+            <googleJavaFormat>
+              <version>${google-java-format.version}</version>
+              <style>AOSP</style>
+            </googleJavaFormat>
+          </java>
+        </configuration>
       </plugin>
     </plugins>
   </build>
@@ -227,10 +253,13 @@
             <configuration>
               <fork>true</fork>
               <compilerArgs combine.children="append">
+                <!-- Each compiler ends before Java's slower second compiler has paid off: half the time. -->
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:EmptyBlockTag:OFF</arg>
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:EmptyBlockTag:OFF -Xep:MixedMutabilityReturnType:OFF</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -254,33 +283,6 @@
                   <version>${nullaway.version}</version>
                 </path>
               </annotationProcessorPaths>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- The formatter runs inside Maven's JVM, so it needs Maven on JDK 25: `make format`. -->
-    <profile>
-      <id>format</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <version>${spotless.version}</version>
-            <configuration>
-              <java>
-                <includes>
-                  <include>src/*/java/**/*.java</include>
-                </includes>
-                <googleJavaFormat>
-                  <version>${google-java-format.version}</version>
-                  <style>AOSP</style>
-                </googleJavaFormat>
-              </java>
             </configuration>
           </plugin>
         </plugins>

@@ -28,7 +28,7 @@
     <dependency>
       <groupId>tools.jackson.jr</groupId>
       <artifactId>jackson-jr-objects</artifactId>
-      <version>3.3.0</version>
+      <version>3.3.1</version>
     </dependency>
     <dependency>
       <groupId>at.favre.lib</groupId>
@@ -43,12 +43,12 @@
     <dependency>
       <groupId>com.unboundid</groupId>
       <artifactId>unboundid-ldapsdk</artifactId>
-      <version>7.0.6</version>
+      <version>7.0.7</version>
     </dependency>
     <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>oauth2-oidc-sdk</artifactId>
-      <version>11.39</version>
+      <version>11.39.1</version>
     </dependency>
     <!-- Only started as a program: module-info.java does not let safeadmin use its classes. -->
     <dependency>

@@ -11,7 +11,7 @@
   <name>web: the web service safewebserver</name>
 
   <properties>
-    <jetty.version>12.1.15</jetty.version>
+    <jetty.version>12.1.16</jetty.version>
     <prometheus.version>1.10.0</prometheus.version>
   </properties>
 
@@ -55,12 +55,12 @@
     <dependency>
       <groupId>tools.jackson.jr</groupId>
       <artifactId>jackson-jr-objects</artifactId>
-      <version>3.3.0</version>
+      <version>3.3.1</version>
     </dependency>
     <dependency>
       <groupId>org.webjars</groupId>
       <artifactId>swagger-ui</artifactId>
-      <version>5.35.1</version>
+      <version>5.36.0</version>
     </dependency>
     <dependency>
       <groupId>io.prometheus</groupId>

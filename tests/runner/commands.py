@@ -7,10 +7,11 @@ from .catalog import Suite
 
 
 def environment(**variables: str) -> dict[str, str]:
+    tools = Path.cwd() / "target"
     return {
         **os.environ,
-        # packaging/prepare puts Node.js there if the machine has no suitable version.
-        "PATH": f"{Path.cwd()}/target/nodejs/bin:{os.environ['PATH']}",
+        # packaging/prepare puts Maven and Node.js there if the machine has no suitable version.
+        "PATH": f"{tools}/maven/bin:{tools}/nodejs/bin:{os.environ['PATH']}",
         **variables,
     }
 

@@ -72,7 +72,8 @@ final class Application {
         } else if (kind < 62) {
             Files.createDirectory(path());
         } else if (kind < 70) {
-            Files.move(path(), path(), StandardCopyOption.ATOMIC_MOVE);
+            Path source = path();
+            Files.move(source, path(), StandardCopyOption.ATOMIC_MOVE);
         } else if (kind < 78) {
             Files.delete(path());
         } else if (kind < 82) {

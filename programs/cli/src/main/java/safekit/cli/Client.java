@@ -121,6 +121,7 @@ final class Client {
         }
     }
 
+    @SuppressWarnings("IfChainToSwitch")
     private int answer(SocketChannel channel, Sink sink) throws IOException, BadLocalMessage {
         while (true) {
             LocalMessage message = decoder.next();

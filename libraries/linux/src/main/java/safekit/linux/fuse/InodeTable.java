@@ -157,6 +157,7 @@ final class InodeTable implements AutoCloseable {
         count--;
     }
 
+    @SuppressWarnings("MustBeClosedChecker") // The table owns its arena.
     private void grow() {
         Arena former = arena;
         long from = slots;

@@ -50,6 +50,7 @@ public final class Echo implements AutoCloseable {
     private final int descriptor;
     private final byte[] nonce = new byte[NONCE];
 
+    @SuppressWarnings("MustBeClosedChecker") // close() closes the arena.
     private Echo(InetAddress host) throws CallFailed {
         version = host instanceof Inet6Address ? Version.SIX : Version.FOUR;
         descriptor = SOCKET.run(version.family, RAW_CLOSED_ON_EXEC, version.protocol);

@@ -131,6 +131,7 @@ final class Netlink implements AutoCloseable {
     }
 
     /** Waits for notifications and discards them. Returns whether there were any. */
+    @SuppressWarnings("LoopConditionChecker") // The loop ends when the socket is empty and throws.
     boolean awaitNotifications(int timeoutMillis) throws CallFailed {
         buffer.set(ValueLayout.JAVA_INT, 0, descriptor);
         buffer.set(ValueLayout.JAVA_SHORT, 4, POLL_IN);
