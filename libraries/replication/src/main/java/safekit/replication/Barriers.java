@@ -103,17 +103,15 @@ final class Barriers {
      * @param alone runs under the lock after the sync, if this node has no secondary
      */
     void drain(long token, Runnable alone) {
-        sender.locked(
-                () -> {
-                    drainToken = token;
-                    primary.setDraining(true);
-                });
-        diskExecutor.execute(
-                () -> {
-                    if (awaitDrained(token)) {
-                        sync(() -> finishDrain(token, alone), why -> reportSyncFailed(token, why));
-                    }
-                });
+        sender.locked(() -> {
+            drainToken = token;
+            primary.setDraining(true);
+        });
+        diskExecutor.execute(() -> {
+            if (awaitDrained(token)) {
+                sync(() -> finishDrain(token, alone), why -> reportSyncFailed(token, why));
+            }
+        });
     }
 
     private boolean awaitDrained(long token) {
@@ -131,12 +129,11 @@ final class Barriers {
     }
 
     private void finishDrain(long token, Runnable alone) {
-        sender.locked(
-                () -> {
-                    if (drainToken == token && sender.rule() == Outstanding.Rule.ALONE) {
-                        alone.run();
-                    }
-                });
+        sender.locked(() -> {
+            if (drainToken == token && sender.rule() == Outstanding.Rule.ALONE) {
+                alone.run();
+            }
+        });
         raise.accept(now -> new Event.Drained(now, token));
     }
 
@@ -163,15 +160,13 @@ final class Barriers {
      * when done.
      */
     void syncDisk(long token) {
-        diskExecutor.execute(
-                () -> {
-                    switch (secondary.awaitApplied(timeoutNanos)) {
-                        case APPLIED -> syncAndReport(token);
-                        case LOST ->
-                                reportSyncFailed(token, "what was received could not be applied");
-                        case CLOSED -> {}
-                    }
-                });
+        diskExecutor.execute(() -> {
+            switch (secondary.awaitApplied(timeoutNanos)) {
+                case APPLIED -> syncAndReport(token);
+                case LOST -> reportSyncFailed(token, "what was received could not be applied");
+                case CLOSED -> {}
+            }
+        });
     }
 
     /**
@@ -181,14 +176,13 @@ final class Barriers {
     void capture(long token) {
         var begun = new long[1];
         sender.locked(() -> begun[0] = sender.changeLocks.begun());
-        diskExecutor.execute(
-                () -> {
-                    if (awaitChangesUpTo(begun[0])) {
-                        syncAndReport(token);
-                    } else {
-                        reportSyncFailed(token, "a change did not end");
-                    }
-                });
+        diskExecutor.execute(() -> {
+            if (awaitChangesUpTo(begun[0])) {
+                syncAndReport(token);
+            } else {
+                reportSyncFailed(token, "a change did not end");
+            }
+        });
     }
 
     private boolean awaitChangesUpTo(long number) {
@@ -234,11 +228,10 @@ final class Barriers {
     /** Finds out whether the disk lost data, after the application got an I/O error. */
     void probe() {
         if (probing.compareAndSet(false, true)) {
-            diskExecutor.execute(
-                    () -> {
-                        sync(() -> {}, this::diskFailed);
-                        probing.set(false);
-                    });
+            diskExecutor.execute(() -> {
+                sync(() -> {}, this::diskFailed);
+                probing.set(false);
+            });
         }
     }
 
@@ -254,26 +247,22 @@ final class Barriers {
      */
     void checkpoint(long token) {
         Checkpoints.Request wanted = Checkpoints.request(sender, token);
-        diskExecutor.execute(
-                () -> {
-                    if (checkpoints.mark(sender, wanted)) {
-                        sender.awaitDoneUpTo(wanted.after());
-                        sync(
-                                () -> checkpointSynced(wanted.number(), wanted.session()),
-                                this::diskFailed);
-                    }
-                });
+        diskExecutor.execute(() -> {
+            if (checkpoints.mark(sender, wanted)) {
+                sender.awaitDoneUpTo(wanted.after());
+                sync(() -> checkpointSynced(wanted.number(), wanted.session()), this::diskFailed);
+            }
+        });
     }
 
     /** Called when one of the two disks has the checkpoint with this number. */
     void checkpointSynced(long number, long session) {
         var token = new long[] {Checkpoints.NONE};
-        sender.locked(
-                () -> {
-                    if (sender.session() == session) {
-                        token[0] = checkpoints.diskSynced(number);
-                    }
-                });
+        sender.locked(() -> {
+            if (sender.session() == session) {
+                token[0] = checkpoints.diskSynced(number);
+            }
+        });
         if (token[0] != Checkpoints.NONE) {
             raise.accept(now -> new Event.Checkpointed(now, token[0]));
         }

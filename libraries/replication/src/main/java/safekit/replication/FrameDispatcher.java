@@ -83,14 +83,13 @@ final class FrameDispatcher implements Connection.Listener {
 
     private void acknowledged(long upTo) throws Refused {
         var newest = new long[] {Long.MAX_VALUE};
-        sender.locked(
-                () -> {
-                    Outstanding outstanding = sender.inFlight().outstanding();
-                    newest[0] = sender.isReplicating() ? outstanding.newest() : Long.MAX_VALUE;
-                    if (sender.isReplicating() && upTo <= newest[0]) {
-                        sender.confirmed(upTo);
-                    }
-                });
+        sender.locked(() -> {
+            Outstanding outstanding = sender.inFlight().outstanding();
+            newest[0] = sender.isReplicating() ? outstanding.newest() : Long.MAX_VALUE;
+            if (sender.isReplicating() && upTo <= newest[0]) {
+                sender.confirmed(upTo);
+            }
+        });
         if (upTo > newest[0]) {
             throw new Refused(
                     Refusal.Reason.OUT_OF_ORDER,
@@ -114,11 +113,10 @@ final class FrameDispatcher implements Connection.Listener {
                 }
             }
             case Signal.Differences differences ->
-                    sender.locked(
-                            () -> {
-                                resync.answered(differences);
-                                verifications.answered(differences);
-                            });
+                    sender.locked(() -> {
+                        resync.answered(differences);
+                        verifications.answered(differences);
+                    });
             case Signal.ExtentsPart part -> resync.logPartReceived(part);
             case Signal.Goodbye(var why, var sentence) ->
                     report.note("the peer ends the stream: " + why + " " + sentence);

@@ -211,14 +211,13 @@ public final class ReplicationEngine implements AutoCloseable {
         if (rule == AckRule.PAIRED) {
             log.runLocked(sender, log.fine()::end);
         }
-        sender.locked(
-                () ->
-                        sender.rule(
-                                switch (rule) {
-                                    case ALONE -> Outstanding.Rule.ALONE;
-                                    case PAIRED -> Outstanding.Rule.PAIRED;
-                                    case NOTHING -> Outstanding.Rule.NOTHING;
-                                }));
+        sender.locked(() ->
+                sender.rule(
+                        switch (rule) {
+                            case ALONE -> Outstanding.Rule.ALONE;
+                            case PAIRED -> Outstanding.Rule.PAIRED;
+                            case NOTHING -> Outstanding.Rule.NOTHING;
+                        }));
     }
 
     /**
@@ -338,24 +337,22 @@ public final class ReplicationEngine implements AutoCloseable {
         secondary.end();
         connection.session(session);
         Link link = connection.current();
-        sender.locked(
-                () -> {
-                    barriers.forgetCheckpoints();
-                    barriers.cancelDrain();
-                    sender.open(session, link, false, _ -> {});
-                    sender.put(new Signal.Async(settings.acknowledgeOnReceipt()));
-                });
+        sender.locked(() -> {
+            barriers.forgetCheckpoints();
+            barriers.cancelDrain();
+            sender.open(session, link, false, _ -> {});
+            sender.put(new Signal.Async(settings.acknowledgeOnReceipt()));
+        });
     }
 
     /** Makes this node receive the operations of the session from now on, after a switchover. */
     public void follow(long session) {
         replica.setServing(false);
         log.runLocked(sender, log::follow);
-        sender.locked(
-                () -> {
-                    sender.close();
-                    sender.rule(Outstanding.Rule.NOTHING);
-                });
+        sender.locked(() -> {
+            sender.close();
+            sender.rule(Outstanding.Rule.NOTHING);
+        });
         secondarySession = session;
         secondary.begin(session, false, OverwriteListener.NONE);
         connection.session(session);
@@ -371,11 +368,10 @@ public final class ReplicationEngine implements AutoCloseable {
      * with.
      */
     public void tune(Tuning other) {
-        sender.locked(
-                () -> {
-                    settings.tuning().reconfigure(other);
-                    sender.put(new Signal.Async(settings.acknowledgeOnReceipt()));
-                });
+        sender.locked(() -> {
+            settings.tuning().reconfigure(other);
+            sender.put(new Signal.Async(settings.acknowledgeOnReceipt()));
+        });
     }
 
     /** Answers an administrator's questions about the data. */
@@ -394,12 +390,11 @@ public final class ReplicationEngine implements AutoCloseable {
         verifications.results().abort();
         connection.session(0);
         secondary.end();
-        sender.locked(
-                () -> {
-                    resync.end();
-                    sender.close();
-                    barriers.forgetCheckpoints();
-                });
+        sender.locked(() -> {
+            resync.end();
+            sender.close();
+            barriers.forgetCheckpoints();
+        });
     }
 
     /**
@@ -428,10 +423,8 @@ public final class ReplicationEngine implements AutoCloseable {
 
     /** Tells the secondary that a checkpoint is complete. */
     public void retire(long token) {
-        sender.locked(
-                () ->
-                        barriers.retire(token)
-                                .forEach(number -> sender.put(new Signal.Retire(number))));
+        sender.locked(() ->
+                barriers.retire(token).forEach(number -> sender.put(new Signal.Retire(number))));
     }
 
     /** Connects to the primary, and raises {@link Event.StreamUp} or {@link Event.StreamDown}. */
@@ -479,17 +472,16 @@ public final class ReplicationEngine implements AutoCloseable {
     }
 
     private void checkProgress() {
-        sender.locked(
-                () -> {
-                    if (!sender.isCongested()) {
-                        sender.sendTimes();
-                    }
-                    long oldest = sender.inFlight().outstanding().oldestUnconfirmed();
-                    boolean waits = sender.rule() == Outstanding.Rule.PAIRED;
-                    if (waits && clock.getAsLong() - oldest > settings.lockTimeoutNanos()) {
-                        stall("an operation waits longer than locktimeout");
-                    }
-                });
+        sender.locked(() -> {
+            if (!sender.isCongested()) {
+                sender.sendTimes();
+            }
+            long oldest = sender.inFlight().outstanding().oldestUnconfirmed();
+            boolean waits = sender.rule() == Outstanding.Rule.PAIRED;
+            if (waits && clock.getAsLong() - oldest > settings.lockTimeoutNanos()) {
+                stall("an operation waits longer than locktimeout");
+            }
+        });
         Link link = connection.current();
         if (link != null && link.stuckFor(System.nanoTime()) > settings.sendTimeoutNanos()) {
             stall("a packet waits longer than sendtimeout");

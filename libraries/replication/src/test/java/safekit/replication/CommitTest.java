@@ -212,13 +212,12 @@ class CommitTest {
         }
         Future<String> first = call(lines::readLine);
         waits(first);
-        return call(
-                () -> {
-                    var ends = new ArrayList<>(List.of(first.get()));
-                    lines.lines().forEach(ends::add);
-                    assertThat(ends).hasSize(WAYS);
-                    return ends;
-                });
+        return call(() -> {
+            var ends = new ArrayList<>(List.of(first.get()));
+            lines.lines().forEach(ends::add);
+            assertThat(ends).hasSize(WAYS);
+            return ends;
+        });
     }
 
     private Future<?> append(int bytes) {
@@ -226,13 +225,12 @@ class CommitTest {
     }
 
     private Future<?> fsync() {
-        return call(
-                () -> {
-                    try (var channel = FileChannel.open(file, WRITE)) {
-                        channel.force(true);
-                        return file;
-                    }
-                });
+        return call(() -> {
+            try (var channel = FileChannel.open(file, WRITE)) {
+                channel.force(true);
+                return file;
+            }
+        });
     }
 
     private <T> Future<T> call(Callable<T> call) {

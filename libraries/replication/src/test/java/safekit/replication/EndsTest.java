@@ -84,12 +84,11 @@ class EndsTest {
             var files = new AtomicInteger();
             made(pair, files);
             pair.secondary.replication.syncDisk(2);
-            Host.until(
-                    () -> {
-                        made(pair, files);
-                        applied.release();
-                        return pair.secondary.heard(Event.DiskSynced.class);
-                    });
+            Host.until(() -> {
+                made(pair, files);
+                applied.release();
+                return pair.secondary.heard(Event.DiskSynced.class);
+            });
             applied.release(files.get());
         }
     }

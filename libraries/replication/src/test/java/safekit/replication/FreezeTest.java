@@ -38,9 +38,9 @@ class FreezeTest {
     /** Names, attributes, inode numbers and content. */
     private static final String DESCRIBE =
             """
-    find . -printf '%p %i %M %n %U %G %s %T@ %C@ %l\\n' | LC_ALL=C sort
-    tar -c --sort=name --xattrs --pax-option=delete=atime --warning=no-file-ignored . | cksum
-    """;
+            find . -printf '%p %i %M %n %U %G %s %T@ %C@ %l\\n' | LC_ALL=C sort
+            tar -c --sort=name --xattrs --pax-option=delete=atime --warning=no-file-ignored . | cksum
+            """;
 
     private Pair pair;
     private long checkpoints = 1000;

@@ -77,12 +77,11 @@ class FreshFilesTest {
     @Test
     void a_file_that_was_made_alone_costs_its_name() throws Exception {
         Extents said =
-                logOf(
-                        root -> {
-                            Path made = root.resolve("old/new");
-                            Files.writeString(made, "one");
-                            Files.writeString(made, "two", StandardOpenOption.APPEND);
-                        });
+                logOf(root -> {
+                    Path made = root.resolve("old/new");
+                    Files.writeString(made, "one");
+                    Files.writeString(made, "two", StandardOpenOption.APPEND);
+                });
         assertThat(said.names()).hasSize(1);
         assertThat(said.data()).isEmpty();
     }
@@ -90,42 +89,39 @@ class FreshFilesTest {
     @Test
     void what_moves_out_of_a_fresh_directory_is_found() throws Exception {
         Extents said =
-                logOf(
-                        root -> {
-                            tree(root.resolve("new"));
-                            move(root.resolve("new/a/f3"), root.resolve("old/f3"));
-                            move(root.resolve("new/a/b"), root.resolve("old/deep/b"));
-                            Files.writeString(root.resolve("old/deep/b/late"), "late");
-                            Files.writeString(root.resolve("old/f3"), "changed later");
-                        });
+                logOf(root -> {
+                    tree(root.resolve("new"));
+                    move(root.resolve("new/a/f3"), root.resolve("old/f3"));
+                    move(root.resolve("new/a/b"), root.resolve("old/deep/b"));
+                    Files.writeString(root.resolve("old/deep/b/late"), "late");
+                    Files.writeString(root.resolve("old/f3"), "changed later");
+                });
         assertThat(said.everything()).isFalse();
     }
 
     @Test
     void what_moves_into_a_fresh_directory_is_found() throws Exception {
-        logOf(
-                root -> {
-                    tree(root.resolve("new"));
-                    move(root.resolve("old/f1"), root.resolve("new/a/b/f1"));
-                    Files.writeString(root.resolve("new/a/b/f1"), "changed there");
-                    move(root.resolve("old/deep"), root.resolve("new/deep"));
-                    Files.writeString(root.resolve("new/deep/g2"), "changed there too");
-                    move(root.resolve("new"), root.resolve("renamed"));
-                    Files.writeString(root.resolve("renamed/deep/g3"), "and there");
-                });
+        logOf(root -> {
+            tree(root.resolve("new"));
+            move(root.resolve("old/f1"), root.resolve("new/a/b/f1"));
+            Files.writeString(root.resolve("new/a/b/f1"), "changed there");
+            move(root.resolve("old/deep"), root.resolve("new/deep"));
+            Files.writeString(root.resolve("new/deep/g2"), "changed there too");
+            move(root.resolve("new"), root.resolve("renamed"));
+            Files.writeString(root.resolve("renamed/deep/g3"), "and there");
+        });
     }
 
     @Test
     void a_fresh_name_that_goes_and_comes_again_is_found() throws Exception {
-        logOf(
-                root -> {
-                    Files.writeString(root.resolve("old/x"), "one");
-                    Files.delete(root.resolve("old/x"));
-                    Files.writeString(root.resolve("old/x"), "another");
-                    Files.delete(root.resolve("old/f4"));
-                    Files.writeString(root.resolve("old/f4"), "content 4");
-                    Files.writeString(root.resolve("old/f4"), "content X");
-                });
+        logOf(root -> {
+            Files.writeString(root.resolve("old/x"), "one");
+            Files.delete(root.resolve("old/x"));
+            Files.writeString(root.resolve("old/x"), "another");
+            Files.delete(root.resolve("old/f4"));
+            Files.writeString(root.resolve("old/f4"), "content 4");
+            Files.writeString(root.resolve("old/f4"), "content X");
+        });
     }
 
     /** One of the nodes did whatever an application does, the other one too. */

@@ -231,14 +231,13 @@ class HardLinksTest {
                 Files.writeString(pair.primary.directory.resolve("x"), "of both");
                 pair.copy(GenerationComparison.Copy.EVERYTHING);
                 pair.part();
-                pair.secondaryServes(
-                        () -> {
-                            link(pair.secondary.directory, "x2", "x");
-                            append(pair.secondary.directory, "x");
-                            if (removed) {
-                                Files.delete(pair.secondary.directory.resolve("x2"));
-                            }
-                        });
+                pair.secondaryServes(() -> {
+                    link(pair.secondary.directory, "x2", "x");
+                    append(pair.secondary.directory, "x");
+                    if (removed) {
+                        Files.delete(pair.secondary.directory.resolve("x2"));
+                    }
+                });
                 pair.copy(GenerationComparison.Copy.ALL_CHANGES);
                 equal(pair, "removed: " + removed);
             }

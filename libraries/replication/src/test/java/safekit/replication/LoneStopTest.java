@@ -79,79 +79,73 @@ class LoneStopTest {
     @Test
     void after_an_orderly_stop_and_a_start_it_still_knows_them() throws Exception {
         var sent =
-                reintegrated(
-                        pair -> {
-                            pair.stopPrimary();
-                            assertThat(map(pair)).exists();
-                            pair.startPrimary();
-                            assertThat(map(pair)).doesNotExist();
-                        });
+                reintegrated(pair -> {
+                    pair.stopPrimary();
+                    assertThat(map(pair)).exists();
+                    pair.startPrimary();
+                    assertThat(map(pair)).doesNotExist();
+                });
         assertThat(sent.compared()).isZero();
     }
 
     @Test
     void two_stops_are_remembered_too() throws Exception {
         var sent =
-                reintegrated(
-                        pair -> {
-                            pair.stopPrimary();
-                            pair.startPrimary();
-                            pair.stopPrimary();
-                            pair.startPrimary();
-                        });
+                reintegrated(pair -> {
+                    pair.stopPrimary();
+                    pair.startPrimary();
+                    pair.stopPrimary();
+                    pair.startPrimary();
+                });
         assertThat(sent.compared()).isZero();
     }
 
     @Test
     void after_a_kill_extents_are_compared() throws Exception {
         var sent =
-                reintegrated(
-                        pair -> {
-                            pair.killPrimary();
-                            pair.startPrimary();
-                        });
+                reintegrated(pair -> {
+                    pair.killPrimary();
+                    pair.startPrimary();
+                });
         assertThat(sent.compared()).isGreaterThanOrEqualTo(3 * Host.EXTENT);
     }
 
     @Test
     void a_kill_after_a_stop_and_a_start_leaves_no_stale_map() throws Exception {
         var sent =
-                reintegrated(
-                        pair -> {
-                            pair.stopPrimary();
-                            pair.startPrimary();
-                            pair.killPrimary();
-                            pair.startPrimary();
-                        });
+                reintegrated(pair -> {
+                    pair.stopPrimary();
+                    pair.startPrimary();
+                    pair.killPrimary();
+                    pair.startPrimary();
+                });
         assertThat(sent.compared()).isGreaterThanOrEqualTo(3 * Host.EXTENT);
     }
 
     @Test
     void a_damaged_map_is_refused() throws Exception {
         var sent =
-                reintegrated(
-                        pair -> {
-                            pair.stopPrimary();
-                            byte[] bytes = Files.readAllBytes(map(pair));
-                            bytes[bytes.length / 2] ^= 4;
-                            Files.write(map(pair), bytes);
-                            pair.startPrimary();
-                        });
+                reintegrated(pair -> {
+                    pair.stopPrimary();
+                    byte[] bytes = Files.readAllBytes(map(pair));
+                    bytes[bytes.length / 2] ^= 4;
+                    Files.write(map(pair), bytes);
+                    pair.startPrimary();
+                });
         assertThat(sent.compared()).isGreaterThanOrEqualTo(3 * Host.EXTENT);
     }
 
     @Test
     void a_map_of_other_logs_is_refused() throws Exception {
         var sent =
-                reintegrated(
-                        pair -> {
-                            pair.stopPrimary();
-                            byte[] old = Files.readAllBytes(map(pair));
-                            pair.startPrimary();
-                            pair.killPrimary();
-                            Files.write(map(pair), old);
-                            pair.startPrimary();
-                        });
+                reintegrated(pair -> {
+                    pair.stopPrimary();
+                    byte[] old = Files.readAllBytes(map(pair));
+                    pair.startPrimary();
+                    pair.killPrimary();
+                    Files.write(map(pair), old);
+                    pair.startPrimary();
+                });
         assertThat(sent.compared()).isGreaterThanOrEqualTo(3 * Host.EXTENT);
     }
 

@@ -132,14 +132,13 @@ final class Pair implements AutoCloseable {
         Predicate<Event.ControlReceived> heard =
                 event -> event.control() instanceof Control.Begin b && b.session() == session;
         var sent = new long[] {System.nanoTime() - AGAIN};
-        Host.until(
-                () -> {
-                    if (System.nanoTime() - sent[0] >= AGAIN) {
-                        sent[0] = System.nanoTime();
-                        primary.replication.sendControl(begin);
-                    }
-                    return secondary.heard(Event.ControlReceived.class, heard);
-                });
+        Host.until(() -> {
+            if (System.nanoTime() - sent[0] >= AGAIN) {
+                sent[0] = System.nanoTime();
+                primary.replication.sendControl(begin);
+            }
+            return secondary.heard(Event.ControlReceived.class, heard);
+        });
         secondary.await(Event.ControlReceived.class, heard);
     }
 

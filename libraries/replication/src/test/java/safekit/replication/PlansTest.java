@@ -83,11 +83,10 @@ class PlansTest {
             pair.part();
             change(pair.primary.other.resolve("large"), 7);
             change(pair.primary.other.resolve("large"), 700);
-            pair.secondaryServes(
-                    () -> {
-                        change(pair.secondary.other.resolve("large"), 9);
-                        change(pair.secondary.directory.resolve("large"), 300);
-                    });
+            pair.secondaryServes(() -> {
+                change(pair.secondary.other.resolve("large"), 9);
+                change(pair.secondary.directory.resolve("large"), 300);
+            });
             pair.copy(GenerationComparison.Copy.ALL_CHANGES);
             pair.quiesce();
             equal(pair, 1);
@@ -105,13 +104,12 @@ class PlansTest {
             Files.createSymbolicLink(pair.primary.directory.resolve("link"), Path.of("anywhere"));
             pair.copy(GenerationComparison.Copy.EVERYTHING);
             pair.part();
-            pair.secondaryServes(
-                    () ->
-                            Files.setAttribute(
-                                    pair.secondary.directory.resolve("link"),
-                                    "unix:uid",
-                                    1234,
-                                    LinkOption.NOFOLLOW_LINKS));
+            pair.secondaryServes(() ->
+                    Files.setAttribute(
+                            pair.secondary.directory.resolve("link"),
+                            "unix:uid",
+                            1234,
+                            LinkOption.NOFOLLOW_LINKS));
             pair.copy(GenerationComparison.Copy.ALL_CHANGES);
             pair.quiesce();
             equal(pair, 0);

@@ -123,10 +123,8 @@ class QuarantineTest {
             Consumer<LogLine> onlyWhileItsEndIsAwaited =
                     _ -> {
                         begun.set(true);
-                        Host.until(
-                                () ->
-                                        closing.get()
-                                                && closes.getState() == Thread.State.TIMED_WAITING);
+                        Host.until(() ->
+                                closing.get() && closes.getState() == Thread.State.TIMED_WAITING);
                     };
             pair.order = order(quarantines(pair), false, onlyWhileItsEndIsAwaited);
             pair.beginCopy(GenerationComparison.Copy.ALL_CHANGES);
@@ -226,14 +224,13 @@ class QuarantineTest {
             pair.copy(GenerationComparison.Copy.EVERYTHING);
             pair.part();
             Path loser = pair.secondary.directory;
-            pair.secondaryServes(
-                    () -> {
-                        attribute(loser.resolve("file"), "the loser's");
-                        Files.delete(loser.resolve("gone"));
-                        Files.move(loser.resolve("moved"), loser.resolve("here"));
-                        Files.delete(loser.resolve("replaced"));
-                        Files.writeString(loser.resolve("replaced"), "the loser's");
-                    });
+            pair.secondaryServes(() -> {
+                attribute(loser.resolve("file"), "the loser's");
+                Files.delete(loser.resolve("gone"));
+                Files.move(loser.resolve("moved"), loser.resolve("here"));
+                Files.delete(loser.resolve("replaced"));
+                Files.writeString(loser.resolve("replaced"), "the loser's");
+            });
             overwrite(pair, false);
             Quarantines all = quarantines(pair);
             Manifest manifest = all.read(all.ids().getFirst());

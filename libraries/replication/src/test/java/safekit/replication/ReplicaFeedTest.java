@@ -188,10 +188,8 @@ class ReplicaFeedTest {
                     Arrays.fill(data, (byte) mebibytes);
                     Files.write(pair.primary.directory.resolve("file"), data);
                 }
-                Host.until(
-                        () ->
-                                pair.primary.noted("MiB behind")
-                                        || pair.primary.noted("writes faster"));
+                Host.until(() ->
+                        pair.primary.noted("MiB behind") || pair.primary.noted("writes faster"));
                 copies.full = true;
                 feed(pair, 0);
                 Host.until(() -> feed.status().error().equals("full"));

@@ -130,12 +130,11 @@ class ResumedCopyTest {
         before.run();
         pair.copy(GenerationComparison.Copy.EVERYTHING);
         pair.part();
-        pair.secondaryServes(
-                () -> {
-                    try (var channel = FileChannel.open(there, StandardOpenOption.WRITE)) {
-                        channel.write(ByteBuffer.wrap(noise(BLOCK)), SIZE / 2);
-                    }
-                });
+        pair.secondaryServes(() -> {
+            try (var channel = FileChannel.open(there, StandardOpenOption.WRITE)) {
+                channel.write(ByteBuffer.wrap(noise(BLOCK)), SIZE / 2);
+            }
+        });
         lost.run();
         half(pair, GenerationComparison.Copy.ALL_CHANGES, killed);
         pair.copy(GenerationComparison.Copy.ALL_CHANGES);

@@ -68,17 +68,16 @@ class VerifyTest {
             var failure = new IOException[1];
             Thread writer =
                     Thread.ofPlatform()
-                            .start(
-                                    () -> {
-                                        try {
-                                            while (!stop.get()) {
-                                                application.step();
-                                                applicationToo.step();
-                                            }
-                                        } catch (IOException failed) {
-                                            failure[0] = failed;
-                                        }
-                                    });
+                            .start(() -> {
+                                try {
+                                    while (!stop.get()) {
+                                        application.step();
+                                        applicationToo.step();
+                                    }
+                                } catch (IOException failed) {
+                                    failure[0] = failed;
+                                }
+                            });
             for (int i = 0; i < 5; i++) {
                 Verification view = verified(pair);
                 assertThat(view.problem()).isEmpty();

@@ -20,15 +20,14 @@ final class Writers implements AutoCloseable {
         var started = new CountDownLatch(applications.size());
         for (Application application : applications) {
             running.add(
-                    threads.submit(
-                            () -> {
-                                application.step();
-                                started.countDown();
-                                while (!stop.get()) {
-                                    application.step();
-                                }
-                                return null;
-                            }));
+                    threads.submit(() -> {
+                        application.step();
+                        started.countDown();
+                        while (!stop.get()) {
+                            application.step();
+                        }
+                        return null;
+                    }));
         }
     }
 

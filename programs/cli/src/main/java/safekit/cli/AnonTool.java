@@ -32,7 +32,8 @@ public final class AnonTool {
             """
             usage: safekit -r anontool anonymize-snapshot -insnapshotfile FILE.zip
                        [-outsnapshotfile FILE] [-additionalcatalogfile FILE]
-                       [-fileexclusionpattern REGEX]...""";
+                       [-fileexclusionpattern REGEX]...\
+            """;
 
     private static final String HELP =
             """

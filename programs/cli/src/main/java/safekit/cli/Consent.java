@@ -93,10 +93,9 @@ final class Consent {
             throws IOException {
         String id =
                 RestorePlan.backupIn(plan)
-                        .orElseThrow(
-                                () ->
-                                        new IOException(
-                                                "safeadmin runs an older version, which does not name the backup: restart it"));
+                        .orElseThrow(() ->
+                                new IOException(
+                                        "safeadmin runs an older version, which does not name the backup: restart it"));
         var parameter =
                 operation.equals(BackupOperations.RESTORE)
                         ? BackupOperations.BACKUP

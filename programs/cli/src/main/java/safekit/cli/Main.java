@@ -212,11 +212,11 @@ public final class Main {
 
     private static String useSnmpd(String command, Path safe) {
         return """
-            Error: %s is obsolete on Linux, where the system's snmpd is the SNMP agent.
-            Add this line to /etc/snmp/snmpd.conf, include that OID in a view, and restart snmpd:
-                pass_persist .1.3.6.1.4.1.107.175.10 %s/snmp/bin/snmpsafekit
-            Use systemctl to start, stop or enable snmpd. See the manual's page snmp.md.
-            """
+        Error: %s is obsolete on Linux, where the system's snmpd is the SNMP agent.
+        Add this line to /etc/snmp/snmpd.conf, include that OID in a view, and restart snmpd:
+            pass_persist .1.3.6.1.4.1.107.175.10 %s/snmp/bin/snmpsafekit
+        Use systemctl to start, stop or enable snmpd. See the manual's page snmp.md.
+        """
                 .formatted(command, safe);
     }
 

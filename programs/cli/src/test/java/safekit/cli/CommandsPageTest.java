@@ -116,11 +116,8 @@ class CommandsPageTest {
                 // The launcher passes everything after the first word of a command to run.
                 int end = arguments.contains("--") ? arguments.indexOf("--") + 2 : arguments.size();
                 var usage = new Usage(command);
-                assertThatCode(
-                                () ->
-                                        usage.read(
-                                                arguments.subList(0, end),
-                                                Map.of("SAFEMODULE", "db")))
+                assertThatCode(() ->
+                                usage.read(arguments.subList(0, end), Map.of("SAFEMODULE", "db")))
                         .as(example.command())
                         .doesNotThrowAnyException();
             }

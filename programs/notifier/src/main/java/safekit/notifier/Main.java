@@ -68,11 +68,10 @@ public final class Main {
                 throw new IOException("safenotif is already running");
             }
             // A target whose thread has died would be silent. A new process takes over instead.
-            Thread.setDefaultUncaughtExceptionHandler(
-                    (thread, bug) -> {
-                        files.log("%s: safenotif ends after %s".formatted(thread.getName(), bug));
-                        Runtime.getRuntime().halt(1);
-                    });
+            Thread.setDefaultUncaughtExceptionHandler((thread, bug) -> {
+                files.log("%s: safenotif ends after %s".formatted(thread.getName(), bug));
+                Runtime.getRuntime().halt(1);
+            });
             // safeadmin renames each file into place.
             for (String directory : List.of(Spool.DIRECTORY, Spool.QUEUE)) {
                 var.resolve(directory).register(changes, StandardWatchEventKinds.ENTRY_CREATE);

@@ -19,7 +19,8 @@ record TestTls(String certificate, SSLContext server) {
                 cd "$SAFE"
                 openssl req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256 -subj /CN=test \
                     -addext subjectAltName=$0 -keyout key -out crt
-                openssl pkcs12 -export -in crt -inkey key -passout pass:test -iter 1 -out p12""";
+                openssl pkcs12 -export -in crt -inkey key -passout pass:test -iter 1 -out p12\
+                """;
         byte[] _ =
                 new Programs(directory, directory, Channel.TIMEOUT)
                         .run(List.of("sh", "-ec", script, alternativeName), new byte[0]);

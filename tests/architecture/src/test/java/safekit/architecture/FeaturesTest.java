@@ -77,11 +77,8 @@ class FeaturesTest {
     @Test
     void the_platform_uses_only_its_own_files_of_a_module() {
         assertThat(
-                        usedByPlatform(
-                                access ->
-                                        access.getTargetOwner()
-                                                .getSimpleName()
-                                                .equals("ModuleHome")))
+                        usedByPlatform(access ->
+                                access.getTargetOwner().getSimpleName().equals("ModuleHome")))
                 .contains("ModuleHome.safeconf")
                 .map(member -> member.substring("ModuleHome.".length()))
                 .isSubsetOf(PLATFORM_FILES);
@@ -90,21 +87,19 @@ class FeaturesTest {
     @Test
     void the_platform_uses_only_its_own_operations() {
         assertThat(
-                        usedByPlatform(
-                                access ->
-                                        access instanceof JavaFieldAccess field
-                                                && field.getTarget()
-                                                        .getRawType()
-                                                        .getName()
-                                                        .equals("safekit.api.Operation")
-                                                && field.getTargetOwner()
-                                                        .getPackageName()
-                                                        .equals("safekit.api.catalog")))
+                        usedByPlatform(access ->
+                                access instanceof JavaFieldAccess field
+                                        && field.getTarget()
+                                                .getRawType()
+                                                .getName()
+                                                .equals("safekit.api.Operation")
+                                        && field.getTargetOwner()
+                                                .getPackageName()
+                                                .equals("safekit.api.catalog")))
                 .isNotEmpty()
-                .allMatch(
-                        name ->
-                                name.matches("(Job|Event)Operations\\..*")
-                                        || BETWEEN_PLATFORMS.contains(name));
+                .allMatch(name ->
+                        name.matches("(Job|Event)Operations\\..*")
+                                || BETWEEN_PLATFORMS.contains(name));
     }
 
     private static List<String> usedByPlatform(Predicate<JavaAccess<?>> wanted) {

@@ -183,11 +183,10 @@ class MechanismsTest {
     void safeadmin_asks_other_nodes_through_its_link_package() {
         List<JavaClass> others =
                 PRODUCT.stream()
-                        .filter(
-                                type ->
-                                        type.getName()
-                                                .matches(
-                                                        "safekit\\.node\\.admin\\.(?!platform\\.link\\.).*"))
+                        .filter(type ->
+                                type.getName()
+                                        .matches(
+                                                "safekit\\.node\\.admin\\.(?!platform\\.link\\.).*"))
                         .toList();
         assertThat(usersOf("NodeClient.ask", others)).isNotEmpty();
         assertThat(usersOf("LinkConnection\\..*", others)).isEmpty();

@@ -36,32 +36,30 @@ final class PublicInterface {
 
     String text() {
         var text = new StringBuilder();
-        items.forEach(
-                (item, features) ->
-                        text.append(item)
-                                .append(features.isEmpty() ? "" : ": ")
-                                .append(String.join(" ", features))
-                                .append('\n'));
+        items.forEach((item, features) ->
+                text.append(item)
+                        .append(features.isEmpty() ? "" : ": ")
+                        .append(String.join(" ", features))
+                        .append('\n'));
         return text.toString();
     }
 
     /** The ways in which a script that was written for the release can fail with this version. */
     List<String> breaks(PublicInterface release) {
         var breaks = new ArrayList<String>();
-        release.items.forEach(
-                (item, released) -> {
-                    SortedSet<String> current = items.get(item);
-                    if (current == null) {
-                        breaks.add(item + " is gone");
-                        return;
-                    }
-                    released.stream()
-                            .filter(each -> !each.startsWith(NEEDS) && !offers(current, each))
-                            .forEach(each -> breaks.add(item + " has lost " + each));
-                    current.stream()
-                            .filter(each -> each.startsWith(NEEDS) && !released.contains(each))
-                            .forEach(each -> breaks.add(item + " now " + each));
-                });
+        release.items.forEach((item, released) -> {
+            SortedSet<String> current = items.get(item);
+            if (current == null) {
+                breaks.add(item + " is gone");
+                return;
+            }
+            released.stream()
+                    .filter(each -> !each.startsWith(NEEDS) && !offers(current, each))
+                    .forEach(each -> breaks.add(item + " has lost " + each));
+            current.stream()
+                    .filter(each -> each.startsWith(NEEDS) && !released.contains(each))
+                    .forEach(each -> breaks.add(item + " now " + each));
+        });
         return breaks;
     }
 

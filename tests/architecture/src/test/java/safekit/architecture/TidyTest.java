@@ -80,12 +80,11 @@ class TidyTest {
     }
 
     private static void assertShort(String what, Map<String, Integer> lines, int many, int max) {
-        lines.forEach(
-                (name, count) -> {
-                    if (count > many) {
-                        System.out.printf("long %s: %s has %d lines%n", what, name, count);
-                    }
-                });
+        lines.forEach((name, count) -> {
+            if (count > many) {
+                System.out.printf("long %s: %s has %d lines%n", what, name, count);
+            }
+        });
         assertThat(lines.entrySet())
                 .filteredOn(entry -> entry.getValue() > max)
                 .as("each %s has at most %d lines", what, max)
@@ -104,17 +103,16 @@ class TidyTest {
             for (int i = 0; i < lines.size(); i++) {
                 String line = lines.get(i);
                 int number = i + 1;
-                BANNED.forEach(
-                        (pattern, replacement) -> {
-                            if (pattern.matcher(line).find() && !afterNativeCall(lines, number)) {
-                                found.add(
-                                        ROOT.relativize(file)
-                                                + ":"
-                                                + number
-                                                + " use instead: "
-                                                + replacement);
-                            }
-                        });
+                BANNED.forEach((pattern, replacement) -> {
+                    if (pattern.matcher(line).find() && !afterNativeCall(lines, number)) {
+                        found.add(
+                                ROOT.relativize(file)
+                                        + ":"
+                                        + number
+                                        + " use instead: "
+                                        + replacement);
+                    }
+                });
             }
         }
         assertThat(found).isEmpty();

@@ -79,13 +79,12 @@ final class Changes {
         if (!world.obeys(DataRule.LOG_BEFORE_CHANGE)) {
             begin(change);
         }
-        host.diskWork(
-                () -> {
-                    if (logbook.busy()) {
-                        logbook.ends();
-                    }
-                    want(change); // A checkpoint may have begun: begin again.
-                });
+        host.diskWork(() -> {
+            if (logbook.busy()) {
+                logbook.ends();
+            }
+            want(change); // A checkpoint may have begun: begin again.
+        });
     }
 
     private void begin(Layout.Change change) {
@@ -104,18 +103,16 @@ final class Changes {
         begun.add(one);
         busy.addAll(change.places());
         if (Layout.name(change.places().getFirst())) { // As names do in the product.
-            onDisk(
-                    () -> {
-                        made(one);
-                        later(() -> ended(one, data.travels(one.parts)));
-                    });
+            onDisk(() -> {
+                made(one);
+                later(() -> ended(one, data.travels(one.parts)));
+            });
         } else {
             Answers.@Nullable Ticket ticket = data.travels(one.parts);
-            onDisk(
-                    () -> {
-                        made(one);
-                        ended(one, ticket);
-                    });
+            onDisk(() -> {
+                made(one);
+                ended(one, ticket);
+            });
         }
     }
 

@@ -71,21 +71,20 @@ final class Checkpointing {
 
     /** Syncs the disk when everything before the checkpoint is done. */
     private void syncWhenDone(long wanted, long upTo) {
-        host.diskWork(
-                () -> {
-                    if (token != wanted) {
-                        return;
-                    }
-                    if (!data.doneUpTo(upTo)) {
-                        syncWhenDone(wanted, upTo);
-                    } else if (syncFails.getAsBoolean()) {
-                        host.raise(now -> new Event.DiskFailed(now, "simulated: disk"));
-                    } else {
-                        host.disk.sync();
-                        own = true;
-                        whenBoth();
-                    }
-                });
+        host.diskWork(() -> {
+            if (token != wanted) {
+                return;
+            }
+            if (!data.doneUpTo(upTo)) {
+                syncWhenDone(wanted, upTo);
+            } else if (syncFails.getAsBoolean()) {
+                host.raise(now -> new Event.DiskFailed(now, "simulated: disk"));
+            } else {
+                host.disk.sync();
+                own = true;
+                whenBoth();
+            }
+        });
     }
 
     private void whenBoth() {

@@ -69,12 +69,11 @@ final class Copying {
         awaitsLogs = false;
         quiescing = true;
         long of = session;
-        changes.whenMade(
-                () -> {
-                    if (session == of && quiescing) {
-                        begin(receiver);
-                    }
-                });
+        changes.whenMade(() -> {
+            if (session == of && quiescing) {
+                begin(receiver);
+            }
+        });
     }
 
     private void begin(Frame.Logs receiver) {

@@ -322,16 +322,15 @@ final class DataPlane {
             return;
         }
         follower.applyAll();
-        host.diskWork(
-                () -> {
-                    follower.applyAll();
-                    if (follower.forgetFailure() || syncFails()) {
-                        host.raise(now -> new Event.SyncFailed(now, token, "simulated"));
-                        return;
-                    }
-                    disk.sync();
-                    host.raise(now -> new Event.DiskSynced(now, token));
-                });
+        host.diskWork(() -> {
+            follower.applyAll();
+            if (follower.forgetFailure() || syncFails()) {
+                host.raise(now -> new Event.SyncFailed(now, token, "simulated"));
+                return;
+            }
+            disk.sync();
+            host.raise(now -> new Event.DiskSynced(now, token));
+        });
     }
 
     void drain(long token) {
@@ -356,19 +355,18 @@ final class DataPlane {
         if (drainToken != 0 && answers.drained() && changes.none()) {
             long token = drainToken;
             drainToken = 0;
-            host.diskWork(
-                    () -> {
-                        if (syncFails()) {
-                            host.raise(now -> new Event.SyncFailed(now, token, "simulated"));
-                            return;
-                        }
-                        disk.sync();
-                        if (answers.alone()) {
-                            logbook.saveFine();
-                        }
-                        answers.drainReturns();
-                        host.raise(now -> new Event.Drained(now, token));
-                    });
+            host.diskWork(() -> {
+                if (syncFails()) {
+                    host.raise(now -> new Event.SyncFailed(now, token, "simulated"));
+                    return;
+                }
+                disk.sync();
+                if (answers.alone()) {
+                    logbook.saveFine();
+                }
+                answers.drainReturns();
+                host.raise(now -> new Event.Drained(now, token));
+            });
         }
     }
 
@@ -413,12 +411,11 @@ final class DataPlane {
             return;
         }
         stuck.add(frame);
-        host.hanging.write(
-                () -> {
-                    while (!stuck.isEmpty()) {
-                        follower.heard(stuck.remove());
-                    }
-                });
+        host.hanging.write(() -> {
+            while (!stuck.isEmpty()) {
+                follower.heard(stuck.remove());
+            }
+        });
     }
 
     /** Ends the unmount when the requests that wait for the disk have been served. */

@@ -144,15 +144,14 @@ final class Follower {
     private void syncFor(long number) {
         applyAll();
         mixture &= number == 1;
-        host.diskWork(
-                () -> {
-                    if (failed) {
-                        return;
-                    }
-                    applyAll();
-                    disk.sync();
-                    order.synced(number);
-                    host.raise(now -> new Event.CheckpointHeld(now, session, number));
-                });
+        host.diskWork(() -> {
+            if (failed) {
+                return;
+            }
+            applyAll();
+            disk.sync();
+            order.synced(number);
+            host.raise(now -> new Event.CheckpointHeld(now, session, number));
+        });
     }
 }

@@ -132,18 +132,17 @@ public final class Main {
                 "%d changes answered early, %d of their writes lost in failovers (allowed)%n",
                 early, lostEarly);
         printExcuses(unexcused, done, excuses);
-        examples.forEach(
-                (kind, seed) ->
-                        System.out.printf(
-                                "%d x %s (replay: make sim SEED=%d COMMIT=%s%s STEPS=%s)%n",
-                                kinds.get(kind),
-                                kind,
-                                seed,
-                                options.commit().of(seed).name().toLowerCase(Locale.ROOT),
-                                options.protection() == Protection.Kind.NONE
-                                        ? ""
-                                        : " WITH=" + options.protectionName(),
-                                fewestSteps(seed, options)));
+        examples.forEach((kind, seed) ->
+                System.out.printf(
+                        "%d x %s (replay: make sim SEED=%d COMMIT=%s%s STEPS=%s)%n",
+                        kinds.get(kind),
+                        kind,
+                        seed,
+                        options.commit().of(seed).name().toLowerCase(Locale.ROOT),
+                        options.protection() == Protection.Kind.NONE
+                                ? ""
+                                : " WITH=" + options.protectionName(),
+                        fewestSteps(seed, options)));
         return kinds.isEmpty() ? 0 : 1;
     }
 

@@ -93,11 +93,9 @@ final class Operator {
     private void follows(Host other, Settings.Heartbeats hearing) {
         boolean common =
                 hearing.lanIdents().stream()
-                        .allMatch(
-                                ident ->
-                                        world.network
-                                                .lanUsed[Network.LANS.indexOf(ident)][
-                                                1 - other.index]);
+                        .allMatch(ident ->
+                                world.network
+                                        .lanUsed[Network.LANS.indexOf(ident)][1 - other.index]);
         if (!world.healed && common) {
             world.trace(() -> "N" + other.index + " IS CONFIGURED too");
             other.hearsAs(hearing);

@@ -239,14 +239,10 @@ final class Referee implements BucketStore.Site {
                 return;
             }
         }
-        world.trace(
-                () ->
-                        "THIRD HOST disk=%s lossy=%s from=%s to=%s"
-                                .formatted(
-                                        storage,
-                                        lossy,
-                                        Arrays.toString(cutFrom),
-                                        Arrays.toString(cutTo)));
+        world.trace(() ->
+                "THIRD HOST disk=%s lossy=%s from=%s to=%s"
+                        .formatted(
+                                storage, lossy, Arrays.toString(cutFrom), Arrays.toString(cutTo)));
     }
 
     void powerOff() {

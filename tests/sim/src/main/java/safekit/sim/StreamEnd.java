@@ -80,12 +80,11 @@ final class StreamEnd {
 
     void send(Frame frame) {
         StreamEnd peer = other();
-        send(
-                () -> {
-                    if (peer.host.hasProcess()) {
-                        peer.frame(frame);
-                    }
-                });
+        send(() -> {
+            if (peer.host.hasProcess()) {
+                peer.frame(frame);
+            }
+        });
     }
 
     private void send(Runnable arrival) {

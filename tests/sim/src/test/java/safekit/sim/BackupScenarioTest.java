@@ -146,10 +146,8 @@ class BackupScenarioTest {
             played++;
             assertThat(play.prim().phase()).isEqualTo(Phase.WAITING);
             play.prim().command(Command.second);
-            play.until(
-                    () ->
-                            play.prim().phase() == Phase.SECONDARY
-                                    || play.prim().phase() == Phase.STOPPED);
+            play.until(() ->
+                    play.prim().phase() == Phase.SECONDARY || play.prim().phase() == Phase.STOPPED);
             assertThat(play.prim().phase()).as(play.traced()).isNotEqualTo(Phase.WAITING);
             assertThat(play.end()).as("timing " + timing).isEmpty();
         }

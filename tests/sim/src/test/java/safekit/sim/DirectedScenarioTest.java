@@ -78,12 +78,11 @@ class DirectedScenarioTest {
     /** The configuration changes while the nodes are a pair. */
     @Test
     void a_witness_that_was_removed_and_is_back_counts_again() {
-        withWitness(
-                play -> {
-                    witness(play, false);
-                    play.pass(play.pulses(2));
-                    witness(play, true);
-                });
+        withWitness(play -> {
+            witness(play, false);
+            play.pass(play.pulses(2));
+            witness(play, true);
+        });
     }
 
     private static void withWitness(Consumer<Scenario> before) {
@@ -220,10 +219,8 @@ class DirectedScenarioTest {
         var play = new Scenario(timing, removed, true);
         play.prim().pause(play.timeouts(3));
         play.cutFrom(play.second(), true);
-        play.until(
-                () ->
-                        play.second().phase() == Phase.ALONE
-                                && play.second().application().mounted());
+        play.until(() ->
+                play.second().phase() == Phase.ALONE && play.second().application().mounted());
         play.writes(play.second(), timing % Layout.PLACES);
         play.pass(play.pulses(1));
         play.second().powerOff();

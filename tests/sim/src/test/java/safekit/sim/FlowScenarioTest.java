@@ -30,27 +30,25 @@ class FlowScenarioTest {
     /** If only one direction fails, the other node finds out. */
     @Test
     void the_two_part_and_the_primary_goes_on() {
-        withPairs(
-                (play, timing) -> {
-                    boolean both = timing % 3 == 0;
-                    play.cutFlow(timing % 3 == 1 ? play.prim() : play.second(), both);
-                    play.pass(play.timeouts(1));
-                    assertThat(play.second().phase()).isNotEqualTo(Phase.SECONDARY);
-                    play.until(() -> play.prim().phase() == Phase.ALONE); // Datagrams may overtake.
-                    assertThat(play.prim().phase()).as("timing " + timing).isEqualTo(Phase.ALONE);
-                    play.writes(play.prim(), timing % Layout.PLACES);
-                });
+        withPairs((play, timing) -> {
+            boolean both = timing % 3 == 0;
+            play.cutFlow(timing % 3 == 1 ? play.prim() : play.second(), both);
+            play.pass(play.timeouts(1));
+            assertThat(play.second().phase()).isNotEqualTo(Phase.SECONDARY);
+            play.until(() -> play.prim().phase() == Phase.ALONE); // Datagrams may overtake.
+            assertThat(play.prim().phase()).as("timing " + timing).isEqualTo(Phase.ALONE);
+            play.writes(play.prim(), timing % Layout.PLACES);
+        });
     }
 
     /** If only the other heartbeat fails, the nodes stay a pair. */
     @Test
     void the_two_stay_a_pair_without_the_other_heartbeat() {
-        withPairs(
-                (play, timing) -> {
-                    play.cutLan("default");
-                    play.pass(play.timeouts(3));
-                    assertThat(play.prim().phase()).as("timing " + timing).isEqualTo(Phase.PRIMARY);
-                });
+        withPairs((play, timing) -> {
+            play.cutLan("default");
+            play.pass(play.timeouts(3));
+            assertThat(play.prim().phase()).as("timing " + timing).isEqualTo(Phase.PRIMARY);
+        });
     }
 
     /** If nothing is written, only the rule of the node that hears nothing parts the two. */

@@ -49,11 +49,8 @@ class OtherKeyScenarioTest {
                 .contains("prim refused: the peer has another key");
         assertThat(IntStream.range(0, TIMINGS))
                 .as("without the rule, both nodes serve with some timing")
-                .anyMatch(
-                        timing ->
-                                apart(new Scenario(timing, NO_SILENCE), Command.prim)
-                                        .second()
-                                        .serving());
+                .anyMatch(timing ->
+                        apart(new Scenario(timing, NO_SILENCE), Command.prim).second().serving());
     }
 
     /** The administrator waits for the answer of the command, which must not look like success. */

@@ -63,10 +63,9 @@ class PowerCutScenarioTest {
         play.second().powerOn();
         for (int i = 0; i < 10 && play.second().phase() != Phase.RESYNCING; i++) {
             play.start(play.second(), Command.second);
-            play.until(
-                    () ->
-                            play.second().phase() == Phase.RESYNCING
-                                    || play.second().phase() == Phase.STOPPED);
+            play.until(() ->
+                    play.second().phase() == Phase.RESYNCING
+                            || play.second().phase() == Phase.STOPPED);
         }
         return play.second().phase() == Phase.RESYNCING;
     }

@@ -58,11 +58,10 @@ public final class SuggestedCommands {
             String word = words.remove();
             Parameter<?> parameter =
                     operation.parameters().stream()
-                            .filter(
-                                    each ->
-                                            (each.type() == Parameter.Type.LIST
-                                                            || !values.containsKey(each.key()))
-                                                    && accepts(each, word))
+                            .filter(each ->
+                                    (each.type() == Parameter.Type.LIST
+                                                    || !values.containsKey(each.key()))
+                                            && accepts(each, word))
                             .findFirst()
                             .orElse(null);
             if (parameter == null || parameter.type() == Parameter.Type.PATH) {

@@ -33,8 +33,7 @@ public record ClusterSignatures(List<Node> nodes, Map<String, String> unreachabl
     }
 
     static void printUnreachable(Map<String, String> reasons, Printer out) {
-        reasons.forEach(
-                (node, why) ->
-                        out.errorLine("%s is not listed: %s".formatted(node, Member.explain(why))));
+        reasons.forEach((node, why) ->
+                out.errorLine("%s is not listed: %s".formatted(node, Member.explain(why))));
     }
 }

@@ -15,11 +15,8 @@ public record Vocabularies(
         for (var element : Stream.concat(userconfig.stream(), cluster.stream()).toList()) {
             out.line(element.path());
             element.attributes()
-                    .forEach(
-                            each ->
-                                    out.line(
-                                            "    %-20s %s"
-                                                    .formatted(each.name(), each.expected())));
+                    .forEach(each ->
+                            out.line("    %-20s %s".formatted(each.name(), each.expected())));
         }
     }
 }

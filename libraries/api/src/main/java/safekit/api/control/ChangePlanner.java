@@ -116,10 +116,8 @@ public record ChangePlanner(ControlPlan.Situation known) {
         for (AddedDirectory each : filled) {
             String path = each.content().path();
             if (filled.stream()
-                    .noneMatch(
-                            own ->
-                                    own.node().equals(source)
-                                            && own.content().path().equals(path))) {
+                    .noneMatch(own ->
+                            own.node().equals(source) && own.content().path().equals(path))) {
                 throw new CommandFailed(
                                 Code.CONFLICT,
                                 "%s has no files in %s, and would replace those of %s"

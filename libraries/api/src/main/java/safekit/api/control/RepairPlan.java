@@ -26,11 +26,10 @@ public final class RepairPlan {
                     .advise("correct them, then run %s", "safekit module start -m " + module);
         }
         List<String> active =
-                known.where(
-                        each ->
-                                !each.is(ModuleState.STOP)
-                                        && !(each.is(ModuleState.WAIT)
-                                                && each.state().substate() == Substate.NotReady));
+                known.where(each ->
+                        !each.is(ModuleState.STOP)
+                                && !(each.is(ModuleState.WAIT)
+                                        && each.state().substate() == Substate.NotReady));
         String newest = known.newest();
         if (!begun && !active.isEmpty()) {
             String node = newest != null && active.contains(newest) ? newest : active.getFirst();

@@ -13,12 +13,11 @@ public record ShellCommand(String directory, Map<String, String> environment, St
     public void print(Printer out) {
         var line = new StringBuilder("cd " + shellWord(directory));
         // Every user can read the arguments of a program such as env. export is built in.
-        environment.forEach(
-                (name, value) -> {
-                    if (name.matches("[A-Za-z_]\\w*")) { // A shell has no other variables.
-                        line.append(" && export ").append(shellWord(name + "=" + value));
-                    }
-                });
+        environment.forEach((name, value) -> {
+            if (name.matches("[A-Za-z_]\\w*")) { // A shell has no other variables.
+                line.append(" && export ").append(shellWord(name + "=" + value));
+            }
+        });
         out.line(line + " && exec " + shellWord(script));
     }
 }

@@ -110,13 +110,8 @@ public record DrillReport(
 
     private static List<Step> planned(Drill.Setup setup, List<DrillStep> steps, Language language) {
         return steps.stream()
-                .map(
-                        each ->
-                                new Step(
-                                        each,
-                                        language.render(setup.title(each)),
-                                        Outcome.PLANNED,
-                                        null))
+                .map(each ->
+                        new Step(each, language.render(setup.title(each)), Outcome.PLANNED, null))
                 .toList();
     }
 

@@ -328,12 +328,11 @@ public record ClusterStatus(
             long nowSeconds) {
         var parameters = new TreeMap<String, String>();
         problem.parameters()
-                .forEach(
-                        (name, value) -> {
-                            if (value instanceof Text.Literal || value instanceof Text.Amount) {
-                                parameters.put(name, language.render(value));
-                            }
-                        });
+                .forEach((name, value) -> {
+                    if (value instanceof Text.Literal || value instanceof Text.Amount) {
+                        parameters.put(name, language.render(value));
+                    }
+                });
         return new Finding(
                 problem.severity().level(),
                 problem.module(),
@@ -389,11 +388,10 @@ public record ClusterStatus(
         }
         var remarks = new ArrayList<String>();
         if (virtualIps != null) {
-            virtualIps.forEach(
-                    (module, addresses) ->
-                            remarks.add(
-                                    "%s: virtual IP address %s."
-                                            .formatted(module, String.join(", ", addresses))));
+            virtualIps.forEach((module, addresses) ->
+                    remarks.add(
+                            "%s: virtual IP address %s."
+                                    .formatted(module, String.join(", ", addresses))));
         }
         if (failover != null) {
             remarks.add(failover.sentence());

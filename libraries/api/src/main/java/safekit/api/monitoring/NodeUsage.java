@@ -21,13 +21,12 @@ public record NodeUsage(
         out.line(
                 "Memory: %d of %d MiB available"
                         .formatted(availableMemoryBytes >> 20, memoryBytes >> 20));
-        disks.forEach(
-                each ->
-                        out.line(
-                                "Disk %s: %d of %d MiB available"
-                                        .formatted(
-                                                each.mountPoint(),
-                                                each.availableBytes() >> 20,
-                                                each.bytes() >> 20)));
+        disks.forEach(each ->
+                out.line(
+                        "Disk %s: %d of %d MiB available"
+                                .formatted(
+                                        each.mountPoint(),
+                                        each.availableBytes() >> 20,
+                                        each.bytes() >> 20)));
     }
 }

@@ -30,13 +30,12 @@ public record Remedy(String when, String node, String command, @Nullable Action 
 
     public static List<Remedy> of(List<Fix> steps, Parser commands, Language language) {
         return steps.stream()
-                .map(
-                        each ->
-                                new Remedy(
-                                        language.render(each.when()),
-                                        each.node(),
-                                        each.command(),
-                                        commands.parse(each.command())))
+                .map(each ->
+                        new Remedy(
+                                language.render(each.when()),
+                                each.node(),
+                                each.command(),
+                                commands.parse(each.command())))
                 .toList();
     }
 

@@ -74,14 +74,13 @@ public record ServiceList(
                         + width("STATE", Service::state)
                         + "s  %-8s  %s";
         var lines = new ArrayList<>(List.of(row.formatted(title, "STATE", "RESTARTS", "CHECKS")));
-        services.forEach(
-                each ->
-                        lines.add(
-                                row.formatted(
-                                        each.label(),
-                                        each.state(),
-                                        each.restarts(),
-                                        each.describeChecks())));
+        services.forEach(each ->
+                lines.add(
+                        row.formatted(
+                                each.label(),
+                                each.state(),
+                                each.restarts(),
+                                each.describeChecks())));
         lines.add(
                 "Logs: safekit -H %s log application -m %s --service NAME".formatted(node, module));
         return lines;

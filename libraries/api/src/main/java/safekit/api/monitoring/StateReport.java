@@ -66,11 +66,8 @@ public record StateReport(
     public void print(Printer out) {
         switch (view) {
             case LIST ->
-                    modules.forEach(
-                            each ->
-                                    out.line(
-                                            "%-40s%s"
-                                                    .formatted(each.module(), painted(each, out))));
+                    modules.forEach(each ->
+                            out.line("%-40s%s".formatted(each.module(), painted(each, out))));
             case STATE -> out.line(painted(modules.getFirst(), out));
             case WORD -> out.line(modules.getFirst().state().name());
             case RESOURCES ->

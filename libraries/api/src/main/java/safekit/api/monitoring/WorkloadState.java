@@ -54,24 +54,19 @@ public record WorkloadState(
                 table(
                         List.of("UNIT", "STATE", "DESCRIPTION"),
                         report.units().stream()
-                                .map(
-                                        each ->
-                                                List.of(
-                                                        each.name(),
-                                                        each.state(),
-                                                        each.description()))));
+                                .map(each ->
+                                        List.of(each.name(), each.state(), each.description()))));
         lines.addAll(
                 table(
                         List.of("CONTAINER ON " + node, "STATE", "HEALTH", "IMAGE", "PROJECT"),
                         report.containers().stream()
-                                .map(
-                                        each ->
-                                                List.of(
-                                                        each.name(),
-                                                        each.state(),
-                                                        each.health(),
-                                                        each.image(),
-                                                        each.project()))));
+                                .map(each ->
+                                        List.of(
+                                                each.name(),
+                                                each.state(),
+                                                each.health(),
+                                                each.image(),
+                                                each.project()))));
         lines.addAll(
                 table(
                         List.of("CLOSED PORT", "STOPPED"),
@@ -96,12 +91,8 @@ public record WorkloadState(
         }
         var format = new StringBuilder();
         IntStream.range(0, titles.size())
-                .map(
-                        column ->
-                                rows.stream()
-                                        .mapToInt(row -> row.get(column).length())
-                                        .max()
-                                        .orElseThrow())
+                .map(column ->
+                        rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow())
                 .forEach(width -> format.append("%-").append(width + 2).append('s'));
         return rows.stream()
                 .map(row -> row.stream().map(cell -> cell.isEmpty() ? "-" : cell).toArray())

@@ -34,15 +34,14 @@ class CatalogTest {
     void each_operation_has_a_role_that_fits_its_kind() {
         assertThat(Catalog.all())
                 .hasSizeGreaterThan(100)
-                .allSatisfy(
-                        each -> {
-                            assertThat(each.role()).as(each.name()).isNotNull();
-                            if (each.kind() == Kind.ACTION) {
-                                assertThat(each.role())
-                                        .as("%s changes something", each.name())
-                                        .isNotEqualTo(Role.MONITOR);
-                            }
-                        });
+                .allSatisfy(each -> {
+                    assertThat(each.role()).as(each.name()).isNotNull();
+                    if (each.kind() == Kind.ACTION) {
+                        assertThat(each.role())
+                                .as("%s changes something", each.name())
+                                .isNotEqualTo(Role.MONITOR);
+                    }
+                });
     }
 
     @Test

@@ -50,11 +50,10 @@ class SuggestedCommandsTest {
                                 "checkcert",
                                 "webserver restart",
                                 "webservercfg"))
-                .allSatisfy(
-                        each ->
-                                assertThat(SuggestedCommands.parse("safekit " + each))
-                                        .as(each)
-                                        .isNotNull());
+                .allSatisfy(each ->
+                        assertThat(SuggestedCommands.parse("safekit " + each))
+                                .as(each)
+                                .isNotNull());
     }
 
     @Test

@@ -71,10 +71,9 @@ class ChangePlannerTest {
 
     @Test
     void nothing_is_changed_during_a_split_brain() {
-        assertThatThrownBy(
-                        () ->
-                                mirror(ready(ModuleState.ALONE), ready(ModuleState.ALONE))
-                                        .requireSettled(NODES))
+        assertThatThrownBy(() ->
+                        mirror(ready(ModuleState.ALONE), ready(ModuleState.ALONE))
+                                .requireSettled(NODES))
                 .hasMessageContaining("both nodes are primary");
     }
 

@@ -118,10 +118,8 @@ class ControlPlanTest {
     @Test
     void a_source_never_overrules_data_that_may_be_newer() {
         for (Copy other : List.of(Copy.GOOD, Copy.SAME, Copy.OLD)) {
-            assertThatThrownBy(
-                            () ->
-                                    ControlPlan.startFrom(
-                                            "a", mirror(stopped(Copy.NEW), stopped(other))))
+            assertThatThrownBy(() ->
+                            ControlPlan.startFrom("a", mirror(stopped(Copy.NEW), stopped(other))))
                     .hasMessageContaining("has run before");
         }
         var alone = situation(Mode.MIRROR, List.of("b"), stopped(Copy.NEW));
@@ -133,10 +131,8 @@ class ControlPlanTest {
 
     @Test
     void without_its_peer_only_the_newest_data_starts() throws CommandFailed {
-        assertThatThrownBy(
-                        () ->
-                                ControlPlan.start(
-                                        situation(Mode.MIRROR, List.of("b"), stopped(Copy.SAME))))
+        assertThatThrownBy(() ->
+                        ControlPlan.start(situation(Mode.MIRROR, List.of("b"), stopped(Copy.SAME))))
                 .hasMessageContaining("b is unreachable");
         assertThat(ControlPlan.start(situation(Mode.MIRROR, List.of("b"), stopped(Copy.GOOD))))
                 .isEqualTo(new ControlPlan(List.of("a"), List.of("b"), true));

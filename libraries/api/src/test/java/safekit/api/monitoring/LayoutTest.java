@@ -23,10 +23,11 @@ class LayoutTest {
         Layout.Module mirror =
                 layout(
                         """
-        <service mode="mirror">
-          <heart><heartbeat name="front"/><heartbeat name="back" ident="flow"/></heart>
-          <rfs async="none"><replicated dir="/data"/></rfs>
-        </service>""");
+                        <service mode="mirror">
+                          <heart><heartbeat name="front"/><heartbeat name="back" ident="flow"/></heart>
+                          <rfs async="none"><replicated dir="/data"/></rfs>
+                        </service>\
+                        """);
 
         assertThat(mirror.replication())
                 .isEqualTo(new Layout.Replication("back", "none", "write", List.of("/data")));
@@ -41,17 +42,18 @@ class LayoutTest {
         Layout.Module farm =
                 layout(
                         """
-        <service mode="farm">
-          <farm><lan name="front"/></farm>
-          <vip>
-            <interface_list><interface><virtual_interface type="vmac_directed">
-              <virtual_addr addr="10.0.0.9" where="alias"/>
-            </virtual_interface></interface></interface_list>
-            <loadbalancing_list><group name="Web">
-              <rule port="80" proto="tcp" filter="on_addr"/>
-            </group></loadbalancing_list>
-          </vip>
-        </service>""");
+                        <service mode="farm">
+                          <farm><lan name="front"/></farm>
+                          <vip>
+                            <interface_list><interface><virtual_interface type="vmac_directed">
+                              <virtual_addr addr="10.0.0.9" where="alias"/>
+                            </virtual_interface></interface></interface_list>
+                            <loadbalancing_list><group name="Web">
+                              <rule port="80" proto="tcp" filter="on_addr"/>
+                            </group></loadbalancing_list>
+                          </vip>
+                        </service>\
+                        """);
 
         assertThat(farm.replication()).isNull();
         assertThat(farm.virtualIps()).containsExactly(new Layout.VirtualIp("10.0.0.9", "alias"));

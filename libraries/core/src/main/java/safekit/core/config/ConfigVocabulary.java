@@ -52,12 +52,11 @@ public final class ConfigVocabulary {
             rows.computeIfAbsent(cells[0].split("@", 2)[0], _ -> new ArrayList<>()).add(cells);
         }
         var elements = new ArrayList<Element>();
-        rows.forEach(
-                (path, own) -> {
-                    var attributes = own.stream().skip(1).map(ConfigVocabulary::attribute).toList();
-                    var children = children(path, rows.keySet());
-                    elements.add(new Element(path, children, attributes, own.getFirst()[4]));
-                });
+        rows.forEach((path, own) -> {
+            var attributes = own.stream().skip(1).map(ConfigVocabulary::attribute).toList();
+            var children = children(path, rows.keySet());
+            elements.add(new Element(path, children, attributes, own.getFirst()[4]));
+        });
         return elements;
     }
 

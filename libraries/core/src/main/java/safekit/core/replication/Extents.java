@@ -212,14 +212,13 @@ public final class Extents {
                     .apply(entry.parent())
                     .ifPresent(id -> result.names.add(new Entry(id, entry.name())));
         }
-        nodes.forEach(
-                (file, entry) -> {
-                    Optional<FileId> id = translation.apply(file);
-                    Optional<FileId> parent = translation.apply(entry.parent());
-                    if (id.isPresent() && parent.isPresent()) {
-                        result.nodes.put(id.get(), new Entry(parent.get(), entry.name()));
-                    }
-                });
+        nodes.forEach((file, entry) -> {
+            Optional<FileId> id = translation.apply(file);
+            Optional<FileId> parent = translation.apply(entry.parent());
+            if (id.isPresent() && parent.isPresent()) {
+                result.nodes.put(id.get(), new Entry(parent.get(), entry.name()));
+            }
+        });
         return result;
     }
 

@@ -94,11 +94,10 @@ public final class ResyncPlan {
                 of(byFile, file);
             }
         }
-        byFile.forEach(
-                (file, pieces) -> {
-                    work.addAll(pieces);
-                    work.add(new AttributesOf(file));
-                });
+        byFile.forEach((file, pieces) -> {
+            work.addAll(pieces);
+            work.add(new AttributesOf(file));
+        });
         directories.forEach(directory -> work.add(new AttributesOf(directory)));
         return work;
     }
@@ -152,14 +151,13 @@ public final class ResyncPlan {
     public List<Moved> moved() {
         var pending = new TreeMap<Entry, Moved>();
         known.originalLocations()
-                .forEach(
-                        (file, from) -> {
-                            Entry to = known.nodes().get(file);
-                            boolean named = known.names().contains(from);
-                            if (to != null && !to.equals(from) && named) {
-                                pending.putIfAbsent(from, new Moved(file, from, to));
-                            }
-                        });
+                .forEach((file, from) -> {
+                    Entry to = known.nodes().get(file);
+                    boolean named = known.names().contains(from);
+                    if (to != null && !to.equals(from) && named) {
+                        pending.putIfAbsent(from, new Moved(file, from, to));
+                    }
+                });
         var all = new ArrayList<Moved>();
         while (!pending.isEmpty()) {
             var chain = new ArrayList<Moved>();

@@ -91,12 +91,11 @@ public final class Claims {
     /** The names of the claims about the user as a rule would spell them, without their values. */
     public static String names(Map<String, Object> claims) {
         var names = new ArrayList<String>();
-        claims.forEach(
-                (name, value) -> {
-                    if (!PROTOCOL.contains(name)) {
-                        addNames(name, value, names);
-                    }
-                });
+        claims.forEach((name, value) -> {
+            if (!PROTOCOL.contains(name)) {
+                addNames(name, value, names);
+            }
+        });
         return ExternalText.printable(String.join(", ", names.stream().sorted().toList()));
     }
 

@@ -65,12 +65,11 @@ public record SharedState(
     /** The entries that are not removed. */
     public Map<String, String> values() {
         var values = new TreeMap<String, String>();
-        entries.forEach(
-                (key, entry) -> {
-                    if (entry.value() != null) {
-                        values.put(key, entry.value());
-                    }
-                });
+        entries.forEach((key, entry) -> {
+            if (entry.value() != null) {
+                values.put(key, entry.value());
+            }
+        });
         return values;
     }
 
@@ -140,9 +139,8 @@ public record SharedState(
             return PRECEDENCE.compare(this, other) > 0 ? this : other;
         }
         var merged = new TreeMap<>(entries);
-        other.entries.forEach(
-                (key, entry) ->
-                        merged.merge(key, entry, (a, b) -> RECENCY.compare(a, b) > 0 ? a : b));
+        other.entries.forEach((key, entry) ->
+                merged.merge(key, entry, (a, b) -> RECENCY.compare(a, b) > 0 ? a : b));
         return new SharedState(
                 lineage,
                 established || other.established,

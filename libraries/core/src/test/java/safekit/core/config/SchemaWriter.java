@@ -66,13 +66,12 @@ public final class SchemaWriter {
     public String text() {
         var body = new StringBuilder(declaration(elements.getFirst()));
         elements.forEach(each -> body.append('\n').append(complexType(each)));
-        simpleTypes.forEach(
-                (name, type) ->
-                        body.append('\n').append(tag("simpleType", type, set("name", name))));
+        simpleTypes.forEach((name, type) ->
+                body.append('\n').append(tag("simpleType", type, set("name", name))));
         return """
-                <?xml version="1.0" encoding="UTF-8"?>
-                <!-- Generated from SafeKit's settings and manual by ManualTest. Do not edit. -->
-                """
+        <?xml version="1.0" encoding="UTF-8"?>
+        <!-- Generated from SafeKit's settings and manual by ManualTest. Do not edit. -->
+        """
                 + tag(
                                 "schema",
                                 body.toString(),

@@ -132,11 +132,10 @@ class ExtentsTest {
         var random = new Random(1);
         Extents extents = Facts.extents(random, 60);
         Extents there =
-                extents.translated(
-                        id ->
-                                id.number() == 1
-                                        ? Optional.empty()
-                                        : Optional.of(new FileId(id.number() + 100, 7)));
+                extents.translated(id ->
+                        id.number() == 1
+                                ? Optional.empty()
+                                : Optional.of(new FileId(id.number() + 100, 7)));
         for (Extent extent : extents.data()) {
             FileId file = extent.file();
             assertThat(there.contains(file.number() + 100, 7, extent.number()))

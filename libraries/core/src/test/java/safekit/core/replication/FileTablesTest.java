@@ -89,11 +89,10 @@ class FileTablesTest {
 
         void part(FileId their) {
             Optional<FileId> our = ours.getOrDefault(their, Optional.empty());
-            our.ifPresent(
-                    file -> {
-                        theirs.remove(file);
-                        ours.put(their, Optional.empty());
-                    });
+            our.ifPresent(file -> {
+                theirs.remove(file);
+                ours.put(their, Optional.empty());
+            });
         }
 
         void remove(FileId their) {

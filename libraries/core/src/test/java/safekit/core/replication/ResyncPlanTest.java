@@ -99,10 +99,8 @@ class ResyncPlanTest {
             assertThat(planned.names()).containsAll(part.names());
             assertThat(planned.attributes()).containsAll(part.attributes());
             part.tails()
-                    .forEach(
-                            (file, first) ->
-                                    assertThat(planned.tails().get(file))
-                                            .isLessThanOrEqualTo(first));
+                    .forEach((file, first) ->
+                            assertThat(planned.tails().get(file)).isLessThanOrEqualTo(first));
         }
     }
 

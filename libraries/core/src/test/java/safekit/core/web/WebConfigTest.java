@@ -36,7 +36,8 @@ class WebConfigTest {
                     Define httpadmin
                   </IfDefine>
                 </IfDefine>
-                Include "conf/httpd_main.conf""";
+                Include "conf/httpd_main.conf\
+                """;
 
         WebConfig config = WebConfig.parse(text.replace("\n", "\r\n"));
 

@@ -93,16 +93,12 @@ public final class WrittenPages {
         var full = takeBatch();
         inFlight.add(full);
         full.keySet()
-                .forEach(
-                        file ->
-                                withFile(
-                                        file,
-                                        descriptor -> Files.startWriteback(descriptor, 0, 0)));
+                .forEach(file ->
+                        withFile(file, descriptor -> Files.startWriteback(descriptor, 0, 0)));
         if (inFlight.size() > BATCHES_IN_FLIGHT) {
             inFlight.remove()
-                    .forEach(
-                            (file, ranges) ->
-                                    withFile(file, descriptor -> evict(descriptor, ranges)));
+                    .forEach((file, ranges) ->
+                            withFile(file, descriptor -> evict(descriptor, ranges)));
         }
     }
 

@@ -21,11 +21,10 @@ public record MountOptions(List<String> nosuid, List<String> nodev, List<String>
 
     private static List<String> having(String option, List<Path> directories, MountTable table) {
         return directories.stream()
-                .filter(
-                        each -> {
-                            Mount mount = table.containing(each);
-                            return mount != null && mount.options().contains(option);
-                        })
+                .filter(each -> {
+                    Mount mount = table.containing(each);
+                    return mount != null && mount.options().contains(option);
+                })
                 .map(Path::toString)
                 .toList();
     }

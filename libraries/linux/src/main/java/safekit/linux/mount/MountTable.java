@@ -165,10 +165,9 @@ public record MountTable(List<Mount> mounts) {
                 .filter(mount -> mount.major() == theirs.major() && mount.minor() == theirs.minor())
                 .filter(mount -> inFileSystem.startsWith(mount.root()))
                 .min(Comparator.comparingInt(mount -> mount.root().length()))
-                .map(
-                        mount ->
-                                Path.of(mount.point())
-                                        .resolve(Path.of(mount.root()).relativize(inFileSystem)));
+                .map(mount ->
+                        Path.of(mount.point())
+                                .resolve(Path.of(mount.root()).relativize(inFileSystem)));
     }
 
     /** The mount with that number, null when this process does not see it. */

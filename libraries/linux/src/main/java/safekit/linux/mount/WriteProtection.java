@@ -94,10 +94,8 @@ public final class WriteProtection {
     public static Set<String> otherMountPoints(String exceptType) throws IOException {
         MountTable table = MountTable.read();
         return table.mounts().stream()
-                .filter(
-                        mount ->
-                                !mount.type().equals(exceptType)
-                                        && !isWriteProtection(table, mount))
+                .filter(mount ->
+                        !mount.type().equals(exceptType) && !isWriteProtection(table, mount))
                 .filter(mount -> !table.isImage(mount))
                 .map(Mount::point)
                 .collect(Collectors.toSet());

@@ -91,13 +91,12 @@ final class NetlinkAttributes {
     }
 
     void write(ByteBuffer target) {
-        values.forEach(
-                (type, value) -> {
-                    int start = target.position();
-                    int length = HEADER + value.length;
-                    target.putShort((short) length).putShort((short) (int) type).put(value);
-                    target.position(start + aligned(length));
-                });
+        values.forEach((type, value) -> {
+            int start = target.position();
+            int length = HEADER + value.length;
+            target.putShort((short) length).putShort((short) (int) type).put(value);
+            target.position(start + aligned(length));
+        });
     }
 
     private static int aligned(int length) {

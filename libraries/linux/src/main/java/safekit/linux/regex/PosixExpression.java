@@ -49,13 +49,8 @@ public final class PosixExpression implements AutoCloseable {
         try (Arena once = Arena.ofConfined()) {
             long pattern = once.allocateFrom(text, StandardCharsets.UTF_8).address();
             result =
-                    inLocale(
-                            () ->
-                                    call(
-                                            REGCOMP,
-                                            expression.regex,
-                                            pattern,
-                                            EXTENDED_WITHOUT_PLACES));
+                    inLocale(() ->
+                            call(REGCOMP, expression.regex, pattern, EXTENDED_WITHOUT_PLACES));
             if ((int) result != 0) {
                 MemorySegment message = once.allocate(MESSAGE_BYTES);
                 long _ = call(REGERROR, result, expression.regex, message.address(), MESSAGE_BYTES);

@@ -19,14 +19,13 @@ class FileTreeTest {
         }
         var deleted = new CompletableFuture<Boolean>();
         var renamer =
-                CompletableFuture.runAsync(
-                        () -> {
-                            while (!deleted.isDone() && Files.exists(tree.resolve("file299"))) {
-                                Thread.onSpinWait();
-                            }
-                            var last = tree.resolve("file100").toFile();
-                            boolean _ = last.renameTo(tree.resolve("new").toFile());
-                        });
+                CompletableFuture.runAsync(() -> {
+                    while (!deleted.isDone() && Files.exists(tree.resolve("file299"))) {
+                        Thread.onSpinWait();
+                    }
+                    var last = tree.resolve("file100").toFile();
+                    boolean _ = last.renameTo(tree.resolve("new").toFile());
+                });
         try {
             FileTree.delete(tree);
         } finally {

@@ -169,13 +169,12 @@ class LowerTreeTest {
         var ended = new AtomicBoolean();
         Thread maker =
                 Thread.ofPlatform()
-                        .start(
-                                () -> {
-                                    while (!ended.get()) {
-                                        tree.makeDirectory(root, name, 0700);
-                                        tree.removeDirectory(root, name);
-                                    }
-                                });
+                        .start(() -> {
+                            while (!ended.get()) {
+                                tree.makeDirectory(root, name, 0700);
+                                tree.removeDirectory(root, name);
+                            }
+                        });
         var answers = new HashSet<Integer>();
         for (int i = 0; i < 200_000; i++) {
             answers.add(tree.reference(former));

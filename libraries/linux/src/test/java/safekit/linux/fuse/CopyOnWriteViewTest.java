@@ -48,10 +48,11 @@ class CopyOnWriteViewTest {
     void overwritten_and_inherited_ranges_are_merged() throws IOException {
         shell(
                 """
-            for block in 0 3 4 9; do
-                dd if=/dev/urandom of=source/f bs=100000 count=1 seek=$block status=none
-            done
-            cp source/f plain""");
+                for block in 0 3 4 9; do
+                    dd if=/dev/urandom of=source/f bs=100000 count=1 seek=$block status=none
+                done
+                cp source/f plain\
+                """);
         try (var _ = mount()) {
             ServedDirectory.python(place, "overwrite.py", seed, "view/f", "plain/f");
         }
@@ -70,14 +71,16 @@ class CopyOnWriteViewTest {
             throws IOException {
         shell(
                 """
-            cd source; mkdir -p a b c/d unused; echo old >a/f; ln a/f b/f; ln -s f b/link
-            touch unused/file; touch -h -d @1 b b/f b/link""");
+                cd source; mkdir -p a b c/d unused; echo old >a/f; ln a/f b/f; ln -s f b/link
+                touch unused/file; touch -h -d @1 b b/f b/link\
+                """);
         try (var _ = mount()) {
             assertThat(
                             shell(
                                             """
-                cd view; stat -c %h a/f c; rmdir --ignore-fail-on-non-empty c; ls c
-                echo new >>a/f; rm -r a; mv b moved; cat moved/link""")
+                                            cd view; stat -c %h a/f c; rmdir --ignore-fail-on-non-empty c; ls c
+                                            echo new >>a/f; rm -r a; mv b moved; cat moved/link\
+                                            """)
                                     .lines())
                     .containsExactly("2", "3", "d", "old", "new");
         }
@@ -89,16 +92,18 @@ class CopyOnWriteViewTest {
     void an_image_larger_than_the_scratch_space_can_be_mounted_and_changed() throws IOException {
         shell(
                 """
-            mount -t tmpfs -o size=4m none scratch; head -c 20M /dev/urandom >plain/f
-            mkfs.ext4 -q -d plain source/image 64M; mkdir image""");
+                mount -t tmpfs -o size=4m none scratch; head -c 20M /dev/urandom >plain/f
+                mkfs.ext4 -q -d plain source/image 64M; mkdir image\
+                """);
         try (var _ = mount()) {
             assertThat(
                             shell(
                                     """
-                unshare -m sh -ec 'mount -o loop view/image image; cmp plain/f image/f
-                    echo new >image/g; umount image'
-                tar cS view/image | tar x -C plain
-                e2fsck -fn plain/view/image; debugfs -R 'cat g' plain/view/image"""))
+                                    unshare -m sh -ec 'mount -o loop view/image image; cmp plain/f image/f
+                                        echo new >image/g; umount image'
+                                    tar cS view/image | tar x -C plain
+                                    e2fsck -fn plain/view/image; debugfs -R 'cat g' plain/view/image\
+                                    """))
                     .endsWith("new\n");
         }
     }
@@ -107,8 +112,9 @@ class CopyOnWriteViewTest {
     void a_full_scratch_space_gives_enospc_and_loses_nothing() throws IOException {
         shell(
                 """
-            mount -t tmpfs -o size=1500k,nr_inodes=30 none scratch
-            head -c 4M /dev/urandom >source/f; mkdir source/d; cd source/d; touch $(seq 50)""");
+                mount -t tmpfs -o size=1500k,nr_inodes=30 none scratch
+                head -c 4M /dev/urandom >source/f; mkdir source/d; cd source/d; touch $(seq 50)\
+                """);
         try (var _ = mount()) {
             assertThat(shell("! dd if=/dev/zero of=view/f bs=1M conv=notrunc"))
                     .contains("No space left", "1536000 bytes");

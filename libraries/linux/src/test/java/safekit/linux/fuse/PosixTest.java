@@ -27,13 +27,12 @@ class PosixTest {
             assertThat(plain).hasSizeGreaterThanOrEqualTo(CASES);
             assertThat(plain).noneSatisfy((name, seen) -> assertThat(seen).contains("failed:"));
             return plain.keySet().stream()
-                    .map(
-                            name ->
-                                    DynamicTest.dynamicTest(
-                                            name,
-                                            () ->
-                                                    assertThat(mounted.get(name))
-                                                            .isEqualTo(plain.get(name))));
+                    .map(name ->
+                            DynamicTest.dynamicTest(
+                                    name,
+                                    () ->
+                                            assertThat(mounted.get(name))
+                                                    .isEqualTo(plain.get(name))));
         }
     }
 
@@ -74,11 +73,10 @@ class PosixTest {
         Map<String, String> results = new TreeMap<>();
         served.python("posix.py", directory)
                 .lines()
-                .forEach(
-                        line -> {
-                            int tab = line.indexOf('\t');
-                            results.put(line.substring(0, tab), line.substring(tab + 1));
-                        });
+                .forEach(line -> {
+                    int tab = line.indexOf('\t');
+                    results.put(line.substring(0, tab), line.substring(tab + 1));
+                });
         return results;
     }
 }

@@ -139,18 +139,16 @@ class NeighboursTest {
 
     @Test
     void an_interface_without_ethernet_is_refused() {
-        assertThatThrownBy(
-                        () ->
-                                network.in(
-                                        "a",
-                                        () ->
-                                                AddressProbe.ask(
-                                                        List.of(
-                                                                new AddressProbe.Target(
-                                                                        "lo",
-                                                                        address("10.99.0.9"))),
-                                                        List.of(),
-                                                        SHORT)))
+        assertThatThrownBy(() ->
+                        network.in(
+                                "a",
+                                () ->
+                                        AddressProbe.ask(
+                                                List.of(
+                                                        new AddressProbe.Target(
+                                                                "lo", address("10.99.0.9"))),
+                                                List.of(),
+                                                SHORT)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("lo is not an Ethernet interface");
     }

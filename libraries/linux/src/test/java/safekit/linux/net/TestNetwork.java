@@ -101,15 +101,14 @@ final class TestNetwork implements AutoCloseable {
     <T> CompletableFuture<T> start(String host, Callable<T> action) {
         var result = new CompletableFuture<T>();
         Thread.ofPlatform()
-                .start(
-                        () -> {
-                            try {
-                                enter(namespace(host));
-                                result.complete(action.call());
-                            } catch (Throwable failed) {
-                                result.completeExceptionally(failed);
-                            }
-                        });
+                .start(() -> {
+                    try {
+                        enter(namespace(host));
+                        result.complete(action.call());
+                    } catch (Throwable failed) {
+                        result.completeExceptionally(failed);
+                    }
+                });
         return result;
     }
 

@@ -122,12 +122,10 @@ class VirtualAddressTest {
 
     @Test
     void a_missing_interface_is_named() {
-        assertThatThrownBy(
-                        () ->
-                                network.in(
-                                        "a",
-                                        new VirtualAddress("eth7", address("10.99.0.1"), 24, false)
-                                                ::set))
+        assertThatThrownBy(() ->
+                        network.in(
+                                "a",
+                                new VirtualAddress("eth7", address("10.99.0.1"), 24, false)::set))
                 .isInstanceOf(IOException.class)
                 .hasMessage("no network interface eth7 on this host");
     }

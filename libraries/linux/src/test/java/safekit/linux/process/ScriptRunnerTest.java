@@ -112,13 +112,12 @@ class ScriptRunnerTest {
     @Test
     void a_script_leads_a_session_and_a_group_of_its_own() throws Exception {
         RunningScript running = start(script("exec sleep 600", Duration.ZERO, Duration.ofHours(1)));
-        await(
-                () -> {
-                    ProcessEntry process = ProcessTable.byId(running.leader());
-                    return process != null
-                            && process.session() == running.leader()
-                            && process.group() == running.leader();
-                });
+        await(() -> {
+            ProcessEntry process = ProcessTable.byId(running.leader());
+            return process != null
+                    && process.session() == running.leader()
+                    && process.group() == running.leader();
+        });
         running.kill();
         assertThat(end.get(120, TimeUnit.SECONDS)).isEqualTo(new ScriptEnd.Killed(false));
     }
@@ -250,10 +249,9 @@ class ScriptRunnerTest {
     void the_table_shows_ourselves() throws Exception {
         long own = ProcessHandle.current().pid();
         assertThat(ProcessTable.read().processes())
-                .anyMatch(
-                        process ->
-                                process.id() == own
-                                        && process.name().equals("java")
-                                        && process.arguments().size() > 1);
+                .anyMatch(process ->
+                        process.id() == own
+                                && process.name().equals("java")
+                                && process.arguments().size() > 1);
     }
 }

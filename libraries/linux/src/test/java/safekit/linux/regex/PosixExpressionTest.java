@@ -69,14 +69,13 @@ class PosixExpressionTest {
                         ("ab".repeat(20 * i) + (i % 2 == 0 ? "c" : "d"))
                                 .getBytes(StandardCharsets.UTF_8);
                 boolean expected = i % 2 == 0;
-                work.add(
-                        () -> {
-                            boolean all = true;
-                            for (int turn = 0; turn < 2000; turn++) {
-                                all &= expression.isFoundIn(subject) == expected;
-                            }
-                            return all;
-                        });
+                work.add(() -> {
+                    boolean all = true;
+                    for (int turn = 0; turn < 2000; turn++) {
+                        all &= expression.isFoundIn(subject) == expected;
+                    }
+                    return all;
+                });
             }
             for (var result : threads.invokeAll(work)) {
                 assertThat(result.get()).isTrue();

@@ -80,9 +80,8 @@ public final class Bucket implements AutoCloseable {
                         .region(access.region())
                         .accessKey(access.accessKey())
                         .secretKey(access.secretKey())
-                        .httpClient(
-                                (target, method, headers, body, _, _) ->
-                                        transmit(target, method, headers, body))
+                        .httpClient((target, method, headers, body, _, _) ->
+                                transmit(target, method, headers, body))
                         .retryCondition(_ -> false)
                         .retryException(_ -> false)
                         .build();
@@ -162,13 +161,11 @@ public final class Bucket implements AutoCloseable {
                 HttpRequest.newBuilder(URI.create(target.toString()))
                         .header("Cache-Control", "no-cache")
                         .method(method, content);
-        headers.forEach(
-                (name, value) -> {
-                    if (!name.equalsIgnoreCase("Host")
-                            && !name.equalsIgnoreCase("Content-Length")) {
-                        request.header(name, value);
-                    }
-                });
+        headers.forEach((name, value) -> {
+            if (!name.equalsIgnoreCase("Host") && !name.equalsIgnoreCase("Content-Length")) {
+                request.header(name, value);
+            }
+        });
         HttpResponse<byte[]> response = connection.send(request.build());
         return new ResponseInputStream(
                 () -> {},

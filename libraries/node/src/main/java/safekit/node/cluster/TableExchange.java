@@ -171,12 +171,11 @@ final class TableExchange {
     /** The tables received from the other live nodes, by node index. */
     Map<Integer, MemberTable> others() {
         var tables = new TreeMap<Integer, MemberTable>();
-        states.forEach(
-                (node, state) -> {
-                    if (node != self && state.table != null) {
-                        tables.put(node, state.table);
-                    }
-                });
+        states.forEach((node, state) -> {
+            if (node != self && state.table != null) {
+                tables.put(node, state.table);
+            }
+        });
         return tables;
     }
 }

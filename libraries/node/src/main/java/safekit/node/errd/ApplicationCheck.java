@@ -106,10 +106,8 @@ public final class ApplicationCheck {
             return;
         }
         expected.stream()
-                .filter(
-                        before ->
-                                now.stream()
-                                        .noneMatch(each -> each.process().equals(before.process())))
+                .filter(before ->
+                        now.stream().noneMatch(each -> each.process().equals(before.process())))
                 .forEach(before -> lookAlikes.forget(before.process()));
         expected = List.copyOf(now);
         if (!polled) {

@@ -55,10 +55,8 @@ public final class LookAlikes {
                 || unit.startsWith("machine-qemu") // A guest, which libvirt starts for the scripts.
                 || services.stream()
                         .map(each -> each.replaceFirst("\\.service$", ""))
-                        .anyMatch(
-                                each ->
-                                        unit.equals(each + ".service")
-                                                || unit.startsWith(each + "@"));
+                        .anyMatch(each ->
+                                unit.equals(each + ".service") || unit.startsWith(each + "@"));
     }
 
     /** Returns those of the matching processes that count. */

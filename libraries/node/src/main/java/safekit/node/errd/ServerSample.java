@@ -54,21 +54,18 @@ public record ServerSample(Sample.Server server, List<ProcessEntry> processes) {
     public static Sample.Usage usage(List<Long> processIds) {
         return processIds.stream()
                 .map(ProcessActivity::of)
-                .map(
-                        it ->
-                                new Sample.Usage(
-                                        1, it.cpuMillis(), it.ioBytes(), it.busy(), it.sockets()))
+                .map(it ->
+                        new Sample.Usage(1, it.cpuMillis(), it.ioBytes(), it.busy(), it.sockets()))
                 .reduce(Sample.Usage.NONE, Sample.Usage::plus);
     }
 
     private static List<ProcessEntry> inUnits(List<SystemdUnit> units, ProcessTable table) {
         List<String> names = units.stream().map(SystemdUnit::id).toList();
         return table.processes().stream()
-                .filter(
-                        each ->
-                                Optional.ofNullable(ControlGroup.of(each.id()))
-                                        .filter(group -> names.contains(group.unit()))
-                                        .isPresent())
+                .filter(each ->
+                        Optional.ofNullable(ControlGroup.of(each.id()))
+                                .filter(group -> names.contains(group.unit()))
+                                .isPresent())
                 .toList();
     }
 

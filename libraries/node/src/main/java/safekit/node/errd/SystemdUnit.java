@@ -32,10 +32,8 @@ public record SystemdUnit(Map<String, String> properties) {
             block.lines()
                     .map(line -> line.split("=", 2))
                     .filter(line -> line.length == 2)
-                    .forEach(
-                            line ->
-                                    properties.merge(
-                                            line[0], line[1], (one, next) -> one + "\n" + next));
+                    .forEach(line ->
+                            properties.merge(line[0], line[1], (one, next) -> one + "\n" + next));
             if (!properties.isEmpty()) {
                 units.add(new SystemdUnit(properties));
             }

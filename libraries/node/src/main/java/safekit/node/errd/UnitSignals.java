@@ -173,12 +173,10 @@ final class UnitSignals implements EndSignal {
         return "/org/freedesktop/systemd1/unit/"
                 + Pattern.compile("^[0-9]|[^A-Za-z0-9]")
                         .matcher(unit)
-                        .replaceAll(
-                                found ->
-                                        "_"
-                                                + HexFormat.of()
-                                                        .toHexDigits(
-                                                                (byte) unit.charAt(found.start())));
+                        .replaceAll(found ->
+                                "_"
+                                        + HexFormat.of()
+                                                .toHexDigits((byte) unit.charAt(found.start())));
     }
 
     private static String readLine(SocketChannel bus) throws IOException {

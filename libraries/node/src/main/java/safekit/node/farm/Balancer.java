@@ -139,31 +139,29 @@ final class Balancer {
 
     /** Loads the rules, then sets the addresses. */
     void claim() throws IOException {
-        thread.await(
-                () -> {
-                    replaceInherited();
-                    Interfaces interfaces = Interfaces.read();
-                    publishInterfaces(interfaces);
-                    mode = Mode.FORWARDING;
-                    rules.apply(desiredRules(), interfaces, true);
-                    List<InetAddress> added = addresses.set(interfaces);
-                    mode = Mode.SERVING;
-                    for (InetAddress each : added) {
-                        listener.log(Message.VIRTUAL_IP_SET.line("" + HostNames.literal(each)));
-                    }
-                    return added;
-                });
+        thread.await(() -> {
+            replaceInherited();
+            Interfaces interfaces = Interfaces.read();
+            publishInterfaces(interfaces);
+            mode = Mode.FORWARDING;
+            rules.apply(desiredRules(), interfaces, true);
+            List<InetAddress> added = addresses.set(interfaces);
+            mode = Mode.SERVING;
+            for (InetAddress each : added) {
+                listener.log(Message.VIRTUAL_IP_SET.line("" + HostNames.literal(each)));
+            }
+            return added;
+        });
     }
 
     /** Ends the connections and removes the addresses. The rules keep forwarding packets. */
     void drop() throws IOException {
-        thread.await(
-                () -> {
-                    replaceInherited();
-                    addresses.remove();
-                    mode = mode == Mode.SERVING ? Mode.FORWARDING : mode;
-                    return mode;
-                });
+        thread.await(() -> {
+            replaceInherited();
+            addresses.remove();
+            mode = mode == Mode.SERVING ? Mode.FORWARDING : mode;
+            return mode;
+        });
     }
 
     boolean isForwarding() throws IOException {
@@ -172,15 +170,14 @@ final class Balancer {
 
     /** Removes the rules, unless the addresses are set again. */
     void removeRules() throws IOException {
-        thread.await(
-                () -> {
-                    replaceInherited();
-                    if (mode == Mode.FORWARDING) {
-                        mode = Mode.INACTIVE;
-                        rules.remove();
-                    }
-                    return mode;
-                });
+        thread.await(() -> {
+            replaceInherited();
+            if (mode == Mode.FORWARDING) {
+                mode = Mode.INACTIVE;
+                rules.remove();
+            }
+            return mode;
+        });
     }
 
     /** Calls back when this node has left and its connections have ended, or at the deadline. */
@@ -229,22 +226,21 @@ final class Balancer {
 
     /** Puts an agreed view into effect, then confirms it. Bit n of {@code alive} is node n. */
     void install(View next, long alive) {
-        thread.run(
-                () -> {
-                    view = next;
-                    pinned.retainLiveNodes(alive);
-                    collecting = next.stage() == View.Stage.PINNING || mode == Mode.INHERITING;
-                    if (next.stage() != View.Stage.SETTLED) {
-                        announcer.onMoving();
-                    }
-                    if (collecting) {
-                        collectPinned(next);
-                    } else {
-                        pinOwnConnections();
-                        link().offer(next, pinned.own());
-                        apply();
-                    }
-                });
+        thread.run(() -> {
+            view = next;
+            pinned.retainLiveNodes(alive);
+            collecting = next.stage() == View.Stage.PINNING || mode == Mode.INHERITING;
+            if (next.stage() != View.Stage.SETTLED) {
+                announcer.onMoving();
+            }
+            if (collecting) {
+                collectPinned(next);
+            } else {
+                pinOwnConnections();
+                link().offer(next, pinned.own());
+                apply();
+            }
+        });
     }
 
     private void pinOwnConnections() throws IOException {
@@ -274,26 +270,24 @@ final class Balancer {
 
     /** A node's interfaces on the networks of the virtual IP addresses have changed. */
     void interfacesChanged(int node, List<Neighbour> interfaces) {
-        thread.run(
-                () -> {
-                    neighbours.put(node, interfaces);
-                    if (!collecting) {
-                        apply();
-                    }
-                });
+        thread.run(() -> {
+            neighbours.put(node, interfaces);
+            if (!collecting) {
+                apply();
+            }
+        });
     }
 
     void onNodeLost(int node) {
         listener.log(Message.NODE_CONTACT_LOST.line(setup.nodes().get(node)));
         listener.log(Message.FARM_NODE_UNREACHABLE.line(setup.nodes().get(node)));
         // A non-member's death causes no new view, but its pinned connections must be reset too.
-        thread.run(
-                () -> {
-                    pinned.retainLiveNodes(~(1L << node));
-                    if (!collecting) {
-                        apply();
-                    }
-                });
+        thread.run(() -> {
+            pinned.retainLiveNodes(~(1L << node));
+            if (!collecting) {
+                apply();
+            }
+        });
     }
 
     void log(LogLine line) {

@@ -62,19 +62,18 @@ final class BalancerThread {
      * repeated, because the module is waiting for the answer. Nothing runs after {@link #close}.
      */
     void when(Poll.Condition<IOException> condition, Runnable whenDone, Deadline deadline) {
-        run(
-                () -> {
-                    boolean done = deadline.hasPassed();
-                    try {
-                        done = done || condition.holds();
-                    } finally {
-                        if (done) {
-                            whenDone.run();
-                        } else {
-                            schedule(() -> when(condition, whenDone, deadline), POLL_MILLIS);
-                        }
-                    }
-                });
+        run(() -> {
+            boolean done = deadline.hasPassed();
+            try {
+                done = done || condition.holds();
+            } finally {
+                if (done) {
+                    whenDone.run();
+                } else {
+                    schedule(() -> when(condition, whenDone, deadline), POLL_MILLIS);
+                }
+            }
+        });
     }
 
     private void schedule(Runnable task, long delayMillis) {

@@ -261,13 +261,12 @@ public final class FarmTraffic {
                 }
                 graceEnd = grace;
             }
-            Interrupts.run(
-                    () -> {
-                        if (balancer.isForwarding() && !graceEnd.hasPassed()) {
-                            Poll.sleep(graceEnd.remaining());
-                        }
-                        balancer.removeRules();
-                    });
+            Interrupts.run(() -> {
+                if (balancer.isForwarding() && !graceEnd.hasPassed()) {
+                    Poll.sleep(graceEnd.remaining());
+                }
+                balancer.removeRules();
+            });
         } finally {
             link.close();
             balancer.close();

@@ -53,10 +53,8 @@ final class Groups {
     /** Each group's owners before and after the change that the view describes. */
     List<Maps.Owners> owners(View view) {
         return preferences.stream()
-                .map(
-                        each ->
-                                new Maps.Owners(
-                                        each.owners(view.members()), each.owners(view.before())))
+                .map(each ->
+                        new Maps.Owners(each.owners(view.members()), each.owners(view.before())))
                 .toList();
     }
 

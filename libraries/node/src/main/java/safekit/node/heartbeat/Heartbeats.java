@@ -140,10 +140,8 @@ public final class Heartbeats implements AutoCloseable {
     /** Sends a heartbeat on all networks; returns at once. */
     public void send(Heartbeat heartbeat) {
         long speaker = heartbeat.fromProxy() ? proxySpeaker : heartbeat.incarnation();
-        sendOnAll(
-                lan ->
-                        HeartbeatCodec.datagram(
-                                out, identity, lan, speaker, sequence, heartbeat, writing));
+        sendOnAll(lan ->
+                HeartbeatCodec.datagram(out, identity, lan, speaker, sequence, heartbeat, writing));
     }
 
     /** Sends a status that a peer with another key or cluster can read; returns at once. */
@@ -161,10 +159,8 @@ public final class Heartbeats implements AutoCloseable {
      */
     public void sendResources(long speaker, Map<String, String> resources) {
         for (Map<String, String> part : ResourcesCodec.parts(resources)) {
-            sendOnAll(
-                    lan ->
-                            ResourcesCodec.datagram(
-                                    out, identity, lan, speaker, sequence, part, writing));
+            sendOnAll(lan ->
+                    ResourcesCodec.datagram(out, identity, lan, speaker, sequence, part, writing));
         }
     }
 

@@ -149,13 +149,12 @@ public final class MembershipTransport {
     }
 
     public void setRoutes(List<LanRoutes> next) {
-        post(
-                () -> {
-                    lans.forEach(lan -> lan.socket.close());
-                    lans = MemberLan.of(next);
-                    Arrays.fill(lastLanOfNode, null);
-                    nextAddressCheckAt = System.nanoTime();
-                });
+        post(() -> {
+            lans.forEach(lan -> lan.socket.close());
+            lans = MemberLan.of(next);
+            Arrays.fill(lastLanOfNode, null);
+            nextAddressCheckAt = System.nanoTime();
+        });
     }
 
     /** Sets whether this node wants to be a member. */
@@ -271,10 +270,9 @@ public final class MembershipTransport {
     private void send(Pulse pulse) {
         var payload = new PulseCodec.Payload(pulse, interfaces);
         long incarnation = setup.incarnation();
-        transmit(
-                (to, lan, number, seals) ->
-                        PulseCodec.datagram(
-                                to, setup.identity(), lan, incarnation, number, payload, seals));
+        transmit((to, lan, number, seals) ->
+                PulseCodec.datagram(
+                        to, setup.identity(), lan, incarnation, number, payload, seals));
     }
 
     /** Sends the message to all nodes on every network. Only for the transport's thread. */

@@ -107,12 +107,11 @@ public final class ProblemBoard implements AutoCloseable {
         refreshSoon();
         long request = requested;
         Deadline deadline = Deadline.after(REFRESH_TIMEOUT);
-        Interrupts.run(
-                () -> {
-                    while (!isAnswered(request) && !closed && !deadline.hasPassed()) {
-                        TimeUnit.NANOSECONDS.timedWait(this, deadline.remainingNanos());
-                    }
-                });
+        Interrupts.run(() -> {
+            while (!isAnswered(request) && !closed && !deadline.hasPassed()) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline.remainingNanos());
+            }
+        });
     }
 
     private boolean isAnswered(long request) {

@@ -116,11 +116,8 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment, b
             try {
                 ResolvedService.of(Systemctl.SYSTEM, name).requiredUnits().stream()
                         .filter(SystemdUnit::hasFailed)
-                        .forEach(
-                                unit ->
-                                        failed.put(
-                                                name,
-                                                unit.id() + " failed (" + unit.failure() + ")"));
+                        .forEach(unit ->
+                                failed.put(name, unit.id() + " failed (" + unit.failure() + ")"));
             } catch (IOException e) {
                 failed.put(name, name + ": " + e.getMessage());
             }
@@ -290,12 +287,11 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment, b
         return Stream.of(found.split("\0", -1))
                 .map(entry -> entry.split(" ", 3))
                 .filter(fields -> fields.length == 3)
-                .map(
-                        fields ->
-                                new LogFile(
-                                        fields[2],
-                                        Long.parseLong(fields[0]),
-                                        Double.parseDouble(fields[1])))
+                .map(fields ->
+                        new LogFile(
+                                fields[2],
+                                Long.parseLong(fields[0]),
+                                Double.parseDouble(fields[1])))
                 .toList();
     }
 

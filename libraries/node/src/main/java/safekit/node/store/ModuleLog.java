@@ -163,7 +163,8 @@ public final class ModuleLog implements AutoCloseable {
                 SELECT %s FROM log WHERE id < ?1 AND id > ?2 AND instr(?3, level) > 0
                 AND instr(lower(text), lower(?4)) > 0 AND (?5 < 0 OR key = ?5)
                 AND date BETWEEN ?7 AND ?8
-                ORDER BY id %s LIMIT ?6"""
+                ORDER BY id %s LIMIT ?6\
+                """
                         .formatted(COLUMNS, selection.after() == null ? "DESC" : "ASC");
         List<LogEntry> entries =
                 Sqlite.query(

@@ -52,11 +52,10 @@ public final class ResourceStore implements AutoCloseable {
 
     /** Stores a value as the current one and in the history. */
     public void put(Assignment assignment) {
-        database.offer(
-                connection -> {
-                    insert(connection, "INSERT OR REPLACE INTO resource", assignment);
-                    insert(connection, "INSERT INTO history", assignment);
-                });
+        database.offer(connection -> {
+            insert(connection, "INSERT OR REPLACE INTO resource", assignment);
+            insert(connection, "INSERT INTO history", assignment);
+        });
         StoreListeners.report(file, (to, module) -> to.assigned(module, assignment));
     }
 
@@ -68,9 +67,8 @@ public final class ResourceStore implements AutoCloseable {
 
     /** Removes a resource; its history stays. */
     public void remove(String name) {
-        database.offer(
-                connection ->
-                        Sqlite.update(connection, "DELETE FROM resource WHERE name = ?", name));
+        database.offer(connection ->
+                Sqlite.update(connection, "DELETE FROM resource WHERE name = ?", name));
         StoreListeners.report(file, (to, module) -> to.removed(module, name));
     }
 

@@ -32,7 +32,8 @@ final class Retention {
         String text =
                 """
                 SELECT CASE WHEN coalesce(min(date) FILTER (WHERE date >= ?1), ?2) - max(date) FILTER (WHERE date < ?1) > ?3
-                    THEN max(date) FILTER (WHERE date < ?1) ELSE ?2 END FROM\s"""
+                    THEN max(date) FILTER (WHERE date < ?1) ELSE ?2 END FROM\s\
+                """
                         + table;
         return Sqlite.query(
                         connection,
@@ -64,7 +65,8 @@ final class Retention {
                     SELECT id FROM (
                         SELECT id, row_number() OVER (PARTITION BY name ORDER BY id DESC) AS age
                         FROM quota)
-                    WHERE age > ? AND id <= (SELECT max(id) FROM command) - ?)"""
+                    WHERE age > ? AND id <= (SELECT max(id) FROM command) - ?)\
+                """
                         .formatted(expired("command", nowMicros));
         Sqlite.update(connection, text, MAX_ROWS_PER_QUOTA, MAX_ROWS);
     }

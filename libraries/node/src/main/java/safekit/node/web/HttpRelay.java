@@ -184,11 +184,10 @@ final class HttpRelay implements AutoCloseable {
         byte[] buffer = new byte[BUFFER_BYTES];
         for (int count = from.read(buffer); count >= 0; count = from.read(buffer)) {
             int length = count;
-            withTimeout(
-                    () -> {
-                        to.write(buffer, 0, length);
-                        to.flush();
-                    });
+            withTimeout(() -> {
+                to.write(buffer, 0, length);
+                to.flush();
+            });
         }
     }
 

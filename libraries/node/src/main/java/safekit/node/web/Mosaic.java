@@ -43,11 +43,11 @@ record Mosaic(Path file, ModuleStateProvider states, HealthProbe probe) implemen
     private String tile(String module) throws IOException {
         String state = probe.ready(module) ? "" : "<br><small>module not ready</small>";
         return """
-                <!doctype html><title>%1$s</title>
-                <body style="margin:0;display:grid;place-items:center;height:100vh;\
-                font:bold 1rem sans-serif;text-align:center;background:hsl(%2$d 70%% 75%%)">
-                <div>%1$s%3$s</div></body>
-                """
+        <!doctype html><title>%1$s</title>
+        <body style="margin:0;display:grid;place-items:center;height:100vh;\
+        font:bold 1rem sans-serif;text-align:center;background:hsl(%2$d 70%% 75%%)">
+        <div>%1$s%3$s</div></body>
+        """
                 .formatted(
                         states.node(),
                         GREEN + Math.round(states.nodeIndex() * HUE_STEP) % HUES,

@@ -147,12 +147,11 @@ class ProcessMonitorTest implements ProcessMonitor.Results {
                                         "postgresql-exporter.service",
                                         "user@1000.service",
                                         "session-4.scope")
-                                .filter(
-                                        unit ->
-                                                LookAlikes.isUnitOf(
-                                                        "db",
-                                                        List.of("postgresql", "mariadb.service"),
-                                                        unit)))
+                                .filter(unit ->
+                                        LookAlikes.isUnitOf(
+                                                "db",
+                                                List.of("postgresql", "mariadb.service"),
+                                                unit)))
                 .containsExactly(
                         "postgresql@15-main.service", "mariadb.service", "safekit-ocf-db:ip.scope");
     }

@@ -135,11 +135,10 @@ public final class Hosts implements AutoCloseable {
     /** Runs the action on a thread inside the host. */
     public <T> T in(String host, Callable<T> action) throws IOException {
         var task =
-                new FutureTask<>(
-                        () -> {
-                            enter(prefix + host);
-                            return action.call();
-                        });
+                new FutureTask<>(() -> {
+                    enter(prefix + host);
+                    return action.call();
+                });
         Thread.ofPlatform().daemon().name("in " + host).start(task);
         try {
             return task.get();

@@ -43,10 +43,8 @@ class PinnedConnectionExchangeTest {
 
     private static List<PinnedConnection> connections(int node, int count) {
         return IntStream.range(0, count)
-                .mapToObj(
-                        i ->
-                                new PinnedConnection(
-                                        VIP, 80, new IpAddress(32, 0, i), 1024 + node, node))
+                .mapToObj(i ->
+                        new PinnedConnection(VIP, 80, new IpAddress(32, 0, i), 1024 + node, node))
                 .toList();
     }
 

@@ -24,21 +24,21 @@ final class RealFarm implements AutoCloseable {
 
     static String config(String type) {
         return """
-                <safe><service mode="farm">
-                <farm slost_count="20"><lan name="default"/></farm>
-                <vip><interface_list><interface>
-                <virtual_interface type="%s">
-                <virtual_addr addr="10.77.0.100" where="alias"/>
-                <virtual_addr addr="fd77::100" where="alias"/>
-                </virtual_interface>
-                </interface></interface_list>
-                <loadbalancing_list><group name="web">
-                <rule proto="arp" filter="on_addr"/>
-                <rule port="7000" proto="tcp" filter="on_addr"/>
-                <rule port="7000" proto="udp" filter="on_port"/>
-                </group></loadbalancing_list>
-                </vip></service></safe>
-                """
+        <safe><service mode="farm">
+        <farm slost_count="20"><lan name="default"/></farm>
+        <vip><interface_list><interface>
+        <virtual_interface type="%s">
+        <virtual_addr addr="10.77.0.100" where="alias"/>
+        <virtual_addr addr="fd77::100" where="alias"/>
+        </virtual_interface>
+        </interface></interface_list>
+        <loadbalancing_list><group name="web">
+        <rule proto="arp" filter="on_addr"/>
+        <rule port="7000" proto="tcp" filter="on_addr"/>
+        <rule port="7000" proto="udp" filter="on_port"/>
+        </group></loadbalancing_list>
+        </vip></service></safe>
+        """
                 .formatted(type);
     }
 
@@ -98,16 +98,15 @@ final class RealFarm implements AutoCloseable {
     /** Counts for each server the connections that still get an answer. */
     static Map<String, Integer> countWorking(Map<Socket, String> connections) {
         var working = new TreeMap<String, Integer>();
-        connections.forEach(
-                (socket, server) -> {
-                    try {
-                        socket.getOutputStream().write(7);
-                        boolean answers = socket.getInputStream().read() == 7;
-                        working.merge(server, answers ? 1 : 0, Integer::sum);
-                    } catch (IOException broken) {
-                        working.merge(server, 0, Integer::sum);
-                    }
-                });
+        connections.forEach((socket, server) -> {
+            try {
+                socket.getOutputStream().write(7);
+                boolean answers = socket.getInputStream().read() == 7;
+                working.merge(server, answers ? 1 : 0, Integer::sum);
+            } catch (IOException broken) {
+                working.merge(server, 0, Integer::sum);
+            }
+        });
         return working;
     }
 

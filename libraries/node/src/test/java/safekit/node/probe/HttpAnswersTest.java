@@ -42,18 +42,17 @@ class HttpAnswersTest {
     /** Gives one answer to each connection, until the socket is closed. */
     private void serve(ServerSocket on, String... answers) {
         var task =
-                new FutureTask<>(
-                        () -> {
-                            for (int count = 0; ; count++) {
-                                try (Socket client = on.accept()) {
-                                    var request = new byte[8192];
-                                    int length = client.getInputStream().read(request);
-                                    requests.add(new String(request, 0, length, ISO_8859_1));
-                                    String answer = answers[Math.min(count, answers.length - 1)];
-                                    client.getOutputStream().write(answer.getBytes(ISO_8859_1));
-                                }
-                            }
-                        });
+                new FutureTask<>(() -> {
+                    for (int count = 0; ; count++) {
+                        try (Socket client = on.accept()) {
+                            var request = new byte[8192];
+                            int length = client.getInputStream().read(request);
+                            requests.add(new String(request, 0, length, ISO_8859_1));
+                            String answer = answers[Math.min(count, answers.length - 1)];
+                            client.getOutputStream().write(answer.getBytes(ISO_8859_1));
+                        }
+                    }
+                });
         Thread.ofPlatform().daemon().start(task);
     }
 

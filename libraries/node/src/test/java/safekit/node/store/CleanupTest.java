@@ -101,7 +101,8 @@ final class CleanupTest {
                     """
                     WITH RECURSIVE ids(n) AS (VALUES(5) UNION ALL SELECT n + 1 FROM ids LIMIT 101000)
                     INSERT INTO command SELECT n, date, type, module, pid, phase, text
-                    FROM ids, command WHERE id = 4""");
+                    FROM ids, command WHERE id = 4\
+                    """);
             Sqlite.execute(
                     connection,
                     "INSERT INTO quota SELECT id, '%s' FROM command WHERE id > 4"

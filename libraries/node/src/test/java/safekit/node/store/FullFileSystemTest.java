@@ -190,7 +190,8 @@ final class FullFileSystemTest {
                     while fallocate -o $(stat -c %s var/fill) -l $step var/fill; do :; done
                     sync -f var
                 done
-                cat /dev/zero >>var/fill; sync -f var""");
+                cat /dev/zero >>var/fill; sync -f var\
+                """);
     }
 
     private void sh(String script) throws IOException {

@@ -79,14 +79,13 @@ final class StoresTest {
         }
         try (var writer = Sqlite.write(file, ModuleLog.SCHEMA)) {
             var reader =
-                    new FutureTask<>(
-                            () -> {
-                                for (int round = 0; round < 50; round++) {
-                                    assertThat(ModuleLog.transition(file, Long.MAX_VALUE).chain())
-                                            .hasSize(1);
-                                }
-                                return true;
-                            });
+                    new FutureTask<>(() -> {
+                        for (int round = 0; round < 50; round++) {
+                            assertThat(ModuleLog.transition(file, Long.MAX_VALUE).chain())
+                                    .hasSize(1);
+                        }
+                        return true;
+                    });
             Thread.ofPlatform().start(reader);
             while (!reader.isDone()) {
                 Sqlite.execute(writer, "UPDATE log SET cause = cause + 1");
@@ -129,12 +128,11 @@ final class StoresTest {
                             + " where name = 'of_t'");
         }
         try (var store = new Database(file, schema, _ -> {}, Database.Losses.IGNORED)) {
-            store.offer(
-                    connection -> {
-                        try (var statement = connection.createStatement()) {
-                            statement.execute("delete from t where rowid = 1");
-                        }
-                    });
+            store.offer(connection -> {
+                try (var statement = connection.createStatement()) {
+                    statement.execute("delete from t where rowid = 1");
+                }
+            });
             assertThat(store.flush(60_000)).isTrue();
             assertThat(directory.resolve("store.db.corrupt")).exists();
         }

@@ -88,14 +88,13 @@ class SystemdTest {
         try (var systemd = new Receiver(directory.resolve("notify"))) {
             var manager = new ServiceManager(systemd.path(), TimeUnit.HOURS.toMicros(1));
             var decided = new CountDownLatch(1);
-            manager.ready(
-                    () -> {
-                        try {
-                            decided.await();
-                        } catch (InterruptedException e) {
-                            throw new IllegalStateException(e);
-                        }
-                    });
+            manager.ready(() -> {
+                try {
+                    decided.await();
+                } catch (InterruptedException e) {
+                    throw new IllegalStateException(e);
+                }
+            });
             manager.stopping();
             decided.countDown();
             assertThat(systemd.next()).isEqualTo("READY=1");

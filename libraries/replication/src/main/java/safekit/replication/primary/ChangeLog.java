@@ -75,15 +75,14 @@ public final class ChangeLog implements IntentLog {
      * thrown.
      */
     public void runLocked(Sender sender, Action action) {
-        sender.locked(
-                () -> {
-                    try {
-                        action.run();
-                    } catch (IOException broken) {
-                        failed = true;
-                        failure.accept("the extent log cannot be written: " + broken.getMessage());
-                    }
-                });
+        sender.locked(() -> {
+            try {
+                action.run();
+            } catch (IOException broken) {
+                failed = true;
+                failure.accept("the extent log cannot be written: " + broken.getMessage());
+            }
+        });
     }
 
     @Override

@@ -112,12 +112,11 @@ public final class Checkpoints {
      */
     public List<Long> retire(long token) {
         var numbers = new ArrayList<Long>();
-        tokens.forEach(
-                (number, itsToken) -> {
-                    if (itsToken == token) {
-                        numbers.add(number);
-                    }
-                });
+        tokens.forEach((number, itsToken) -> {
+            if (itsToken == token) {
+                numbers.add(number);
+            }
+        });
         tokens.values().removeIf(value -> value <= token);
         syncedDisks.keySet().retainAll(tokens.keySet());
         return numbers;

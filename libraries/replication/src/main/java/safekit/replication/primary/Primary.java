@@ -90,13 +90,12 @@ public final class Primary {
      * any more.
      */
     void gone(FileId file) {
-        sender.locked(
-                () -> {
-                    if (sender.known.has(file)) {
-                        sender.known.forget(file);
-                        sender.sendInternal(new Operation.Forget(file));
-                    }
-                });
+        sender.locked(() -> {
+            if (sender.known.has(file)) {
+                sender.known.forget(file);
+                sender.sendInternal(new Operation.Forget(file));
+            }
+        });
     }
 
     int before(FileChange changed) {

@@ -176,15 +176,14 @@ final class FeedSession implements Link.Listener, AutoCloseable {
     /** Has the replica store the files as they are now, and returns that time when it has. */
     long storePoint(long id) throws IOException {
         long epochMillis =
-                sender.getWithLock(
-                        () -> {
-                            while (sender.hasDirtyTimes() && sender.awaitSlots(1)) {
-                                sender.sendTimes();
-                            }
-                            long now = System.currentTimeMillis();
-                            send(new ReplicaSignal.Point(id, now));
-                            return now;
-                        });
+                sender.getWithLock(() -> {
+                    while (sender.hasDirtyTimes() && sender.awaitSlots(1)) {
+                        sender.sendTimes();
+                    }
+                    long now = System.currentTimeMillis();
+                    send(new ReplicaSignal.Point(id, now));
+                    return now;
+                });
         await(() -> stored == id);
         return epochMillis;
     }
@@ -226,11 +225,10 @@ final class FeedSession implements Link.Listener, AutoCloseable {
     public void close() {
         fail("the session has ended");
         keepAlive.close();
-        sender.locked(
-                () -> {
-                    resync.end();
-                    sender.close();
-                });
+        sender.locked(() -> {
+            resync.end();
+            sender.close();
+        });
     }
 
     @Override

@@ -258,12 +258,11 @@ public final class ReplicaFeed {
     /** Updates the logs of both nodes. */
     private void publish(ReplicaSignal signal, long pairSession) {
         follow(signal);
-        pair.withLock(
-                () -> {
-                    if (pairSession != 0 && pairSession == pair.replicaAwareSession()) {
-                        pair.put(signal);
-                    }
-                });
+        pair.withLock(() -> {
+            if (pairSession != 0 && pairSession == pair.replicaAwareSession()) {
+                pair.put(signal);
+            }
+        });
     }
 
     private void awaitChangesInProgress(FeedSession session) throws IOException {

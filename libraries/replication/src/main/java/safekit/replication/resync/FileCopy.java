@@ -124,11 +124,10 @@ final class FileCopy {
 
     private void finishIfComplete(ResyncWork.File file) {
         if (file.scanned && file.open == 0) {
-            readers.addUrgent(
-                    () -> {
-                        attributes(file.id);
-                        sender.withLock(() -> done(file));
-                    });
+            readers.addUrgent(() -> {
+                attributes(file.id);
+                sender.withLock(() -> done(file));
+            });
         }
     }
 
@@ -285,11 +284,10 @@ final class FileCopy {
             block = differing.nextSetBit(block + run);
         }
         long equal = request.length() - different;
-        sender.withLock(
-                () -> {
-                    count.bytesCompleted(equal);
-                    zoneDone(request.file());
-                });
+        sender.withLock(() -> {
+            count.bytesCompleted(equal);
+            zoneDone(request.file());
+        });
     }
 
     /** Sends data that is known to differ. */

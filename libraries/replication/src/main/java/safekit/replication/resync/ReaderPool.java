@@ -118,11 +118,8 @@ public final class ReaderPool implements AutoCloseable {
     /** Pauses while it is the application's turn. The caller holds neither the lock nor a hold. */
     void yieldToApplication() throws IOException, Cancelled {
         long pause =
-                sender.getWithLock(
-                        () ->
-                                paced
-                                        ? pacer.pause(System.nanoTime(), sender.changeLocks.begun())
-                                        : 0);
+                sender.getWithLock(() ->
+                        paced ? pacer.pause(System.nanoTime(), sender.changeLocks.begun()) : 0);
         steps.pause(pause);
     }
 

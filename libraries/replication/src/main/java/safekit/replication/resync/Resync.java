@@ -136,13 +136,12 @@ public final class Resync {
 
     /** Called when a session begins. The secondary's logs will come. */
     public void expect(long newSession) {
-        sender.locked(
-                () -> {
-                    end();
-                    session = newSession;
-                    parts.clear();
-                    logs.clear();
-                });
+        sender.locked(() -> {
+            end();
+            session = newSession;
+            parts.clear();
+            logs.clear();
+        });
     }
 
     /** Like {@link #expect}, for a receiver that has no changes of its own. */
@@ -163,15 +162,13 @@ public final class Resync {
 
     /** Takes a piece of the secondary's logs. */
     public void logPartReceived(Signal.ExtentsPart part) {
-        sender.locked(
-                () -> {
-                    var bytes =
-                            parts.computeIfAbsent(part.which(), _ -> new ByteArrayOutputStream());
-                    bytes.writeBytes(part.content().toArray());
-                    if (part.last()) {
-                        logs.put(part.which(), parse(bytes.toByteArray()));
-                    }
-                });
+        sender.locked(() -> {
+            var bytes = parts.computeIfAbsent(part.which(), _ -> new ByteArrayOutputStream());
+            bytes.writeBytes(part.content().toArray());
+            if (part.last()) {
+                logs.put(part.which(), parse(bytes.toByteArray()));
+            }
+        });
     }
 
     private Extents parse(byte[] bytes) {
@@ -335,16 +332,15 @@ public final class Resync {
     public boolean checkpointed(long number) {
         var mine = new long[1];
         var last = new boolean[1];
-        sender.locked(
-                () -> {
-                    boolean ours = copier != null && number <= Math.max(1, lastCheckpoint);
-                    mine[0] = ours ? session : 0;
-                    last[0] = ours && number == lastCheckpoint && sender.session() == session;
-                    if (last[0]) {
-                        interrupted = false;
-                        copier = null;
-                    }
-                });
+        sender.locked(() -> {
+            boolean ours = copier != null && number <= Math.max(1, lastCheckpoint);
+            mine[0] = ours ? session : 0;
+            last[0] = ours && number == lastCheckpoint && sender.session() == session;
+            if (last[0]) {
+                interrupted = false;
+                copier = null;
+            }
+        });
         if (last[0]) {
             raise.accept(now -> new Event.Copied(now, mine[0]));
         }

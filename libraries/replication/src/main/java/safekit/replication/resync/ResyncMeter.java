@@ -82,18 +82,17 @@ final class ResyncMeter {
         ResyncSize count = total.count();
         boolean known = count.done() && count.problem().isEmpty();
         var now = new ResyncStatistics[1];
-        sender.locked(
-                () -> {
-                    ResyncCounters done = copier.count();
-                    now[0] =
-                            new ResyncStatistics(
-                                    true,
-                                    done.bytesDone(),
-                                    known ? Math.max(count.bytes(), done.bytesDone()) : -1,
-                                    done.filesDone(),
-                                    known ? Math.max(count.files(), done.filesDone()) : -1,
-                                    seconds);
-                });
+        sender.locked(() -> {
+            ResyncCounters done = copier.count();
+            now[0] =
+                    new ResyncStatistics(
+                            true,
+                            done.bytesDone(),
+                            known ? Math.max(count.bytes(), done.bytesDone()) : -1,
+                            done.filesDone(),
+                            known ? Math.max(count.files(), done.filesDone()) : -1,
+                            seconds);
+        });
         return now[0];
     }
 }

@@ -86,18 +86,16 @@ public record StepRunner(Sender sender, long session, long timeoutNanos) {
             throws IOException, Cancelled {
         SendWindow window = reserve(bytes);
         try {
-            locked(
-                    () -> {
-                        holds.forEach(sender.changeLocks::hold);
-                        await(holds);
-                        first.run();
-                    });
+            locked(() -> {
+                holds.forEach(sender.changeLocks::hold);
+                await(holds);
+                first.run();
+            });
             T read = reading.read();
-            locked(
-                    () -> {
-                        checkActive(true);
-                        sending.send(read);
-                    });
+            locked(() -> {
+                checkActive(true);
+                sending.send(read);
+            });
         } finally {
             release(holds, window, bytes);
         }

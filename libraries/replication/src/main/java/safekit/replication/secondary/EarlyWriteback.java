@@ -44,11 +44,10 @@ final class EarlyWriteback {
             files.clear();
             bytes = 0;
             running = true;
-            executor.execute(
-                    () -> {
-                        batch.forEach(startWriteback);
-                        running = false;
-                    });
+            executor.execute(() -> {
+                batch.forEach(startWriteback);
+                running = false;
+            });
         }
     }
 }

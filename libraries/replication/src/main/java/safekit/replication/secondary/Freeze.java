@@ -80,17 +80,14 @@ public final class Freeze implements FrozenFiles {
 
     /** Called by the applier thread, between two frames. */
     void begin() {
-        source.directories.forEach(
-                (path, tree) ->
-                        snapshots.put(
-                                path,
-                                new TreeSnapshot(
-                                        tree,
-                                        store,
-                                        new SnapshotReaders(
-                                                tree,
-                                                source.reader,
-                                                each -> uncoverFor(each, path)))));
+        source.directories.forEach((path, tree) ->
+                snapshots.put(
+                        path,
+                        new TreeSnapshot(
+                                tree,
+                                store,
+                                new SnapshotReaders(
+                                        tree, source.reader, each -> uncoverFor(each, path)))));
         source.tree.setSnapshots(List.copyOf(snapshots.values()));
         Threads.start("snapshot", this::run);
     }

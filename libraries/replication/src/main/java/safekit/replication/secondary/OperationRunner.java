@@ -102,17 +102,16 @@ final class OperationRunner {
     }
 
     private void sync(Peer peer, FileId own, boolean dataOnly, long sequence) {
-        runAsync(
-                () -> {
-                    int errno = 0;
-                    try {
-                        tree.sync(own, dataOnly);
-                    } catch (IOException broken) {
-                        // A file that was deleted meanwhile has nothing to sync.
-                        errno = broken instanceof NoSuchFileException ? 0 : Errno.EIO;
-                    }
-                    peer.answer(new Signal.SyncDone(sequence, errno));
-                });
+        runAsync(() -> {
+            int errno = 0;
+            try {
+                tree.sync(own, dataOnly);
+            } catch (IOException broken) {
+                // A file that was deleted meanwhile has nothing to sync.
+                errno = broken instanceof NoSuchFileException ? 0 : Errno.EIO;
+            }
+            peer.answer(new Signal.SyncDone(sequence, errno));
+        });
     }
 
     /**

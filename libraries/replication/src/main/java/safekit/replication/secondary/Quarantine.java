@@ -138,14 +138,13 @@ public final class Quarantine implements OverwriteListener {
 
     @Override
     public void beforeRename(Entry from, Entry to, boolean exchanged) {
-        attempt(
-                () -> {
-                    Optional<Path> left = path(from);
-                    Optional<Path> reached = path(to);
-                    if (left.isPresent() && reached.isPresent()) {
-                        named.move(left.get(), reached.get(), exchanged);
-                    }
-                });
+        attempt(() -> {
+            Optional<Path> left = path(from);
+            Optional<Path> reached = path(to);
+            if (left.isPresent() && reached.isPresent()) {
+                named.move(left.get(), reached.get(), exchanged);
+            }
+        });
     }
 
     @Override

@@ -129,19 +129,17 @@ public final class Secondary {
      * overwritten.
      */
     public void begin(long id, boolean resync, OverwriteListener listener) {
-        locked(
-                () -> {
-                    failed = false;
-                    unconfirmed.clear();
-                    // A lost change is in the primary's activity log, so a resync copies it.
-                    failureUnreported &= !resync;
-                    lost &= !resync;
-                    abortFreeze(ROLE_CHANGED);
-                    acknowledger.begin();
-                    var applier =
-                            new Applier(tree, resync, listener, this::reportCopied, verification);
-                    session = new QueuedFrame.Session(id, new Receiver(id), applier);
-                });
+        locked(() -> {
+            failed = false;
+            unconfirmed.clear();
+            // A lost change is in the primary's activity log, so a resync copies it.
+            failureUnreported &= !resync;
+            lost &= !resync;
+            abortFreeze(ROLE_CHANGED);
+            acknowledger.begin();
+            var applier = new Applier(tree, resync, listener, this::reportCopied, verification);
+            session = new QueuedFrame.Session(id, new Receiver(id), applier);
+        });
     }
 
     /**
@@ -149,14 +147,13 @@ public final class Secondary {
      * has failed.
      */
     public void end() {
-        locked(
-                () -> {
-                    abortFreeze(ROLE_CHANGED);
-                    failureUnreported |= failed;
-                    failed = false;
-                    queueCloseFiles();
-                    session = null;
-                });
+        locked(() -> {
+            abortFreeze(ROLE_CHANGED);
+            failureUnreported |= failed;
+            failed = false;
+            queueCloseFiles();
+            session = null;
+        });
     }
 
     /**
@@ -301,13 +298,12 @@ public final class Secondary {
 
     /** Runs the action at this frame's position in the stream, unless something before it fails. */
     public void runInOrder(Link link, Connection.Frame frame, Action action) {
-        locked(
-                () -> {
-                    QueuedFrame.Session now = session;
-                    if (now != null && frame.reader().session() == now.id() && !failed) {
-                        backlog.add(new QueuedFrame(now, link, 0, null, 0, 0, false, 0, action));
-                    }
-                });
+        locked(() -> {
+            QueuedFrame.Session now = session;
+            if (now != null && frame.reader().session() == now.id() && !failed) {
+                backlog.add(new QueuedFrame(now, link, 0, null, 0, 0, false, 0, action));
+            }
+        });
     }
 
     /** Takes a frame that has arrived. Waits while too much is to be applied. */
@@ -504,14 +500,13 @@ public final class Secondary {
     private void fail(QueuedFrame.Session of, String why) {
         abortFreeze(why);
         var mustReport = new boolean[1];
-        locked(
-                () -> {
-                    backlog.drop(of);
-                    boolean current = of.equals(session);
-                    mustReport[0] = current || !of.applier().isResyncing();
-                    failed |= current;
-                    lost |= !current && mustReport[0];
-                });
+        locked(() -> {
+            backlog.drop(of);
+            boolean current = of.equals(session);
+            mustReport[0] = current || !of.applier().isResyncing();
+            failed |= current;
+            lost |= !current && mustReport[0];
+        });
         if (mustReport[0]) {
             failure.accept(why);
         }
@@ -561,13 +556,12 @@ public final class Secondary {
      */
     public void confirm(long sessionId, long number) {
         var reached = new ArrayList<QueuedFrame>();
-        locked(
-                () -> {
-                    QueuedFrame item = unconfirmed.remove(number);
-                    if (item != null && item.session().id() == sessionId) {
-                        reached.add(item);
-                    }
-                });
+        locked(() -> {
+            QueuedFrame item = unconfirmed.remove(number);
+            if (item != null && item.session().id() == sessionId) {
+                reached.add(item);
+            }
+        });
         for (QueuedFrame item : reached) {
             item.peer().answer(new Signal.CheckpointDone(number));
         }
@@ -582,19 +576,17 @@ public final class Secondary {
         if (item.checkpoint() > 1 && item.session().applier().isResyncing()) {
             report.received(item.session().applier().endResync());
         }
-        runner.runAsync(
-                () -> {
-                    try {
-                        tree.syncAll();
-                        locked(
-                                () -> {
-                                    item.session().receiver().synced(item.checkpoint());
-                                    unconfirmed.put(item.checkpoint(), item);
-                                });
-                        held.accept(item.session().id(), item.checkpoint());
-                    } catch (IOException error) {
-                        fail(item.session(), failureMessages.of(error));
-                    }
+        runner.runAsync(() -> {
+            try {
+                tree.syncAll();
+                locked(() -> {
+                    item.session().receiver().synced(item.checkpoint());
+                    unconfirmed.put(item.checkpoint(), item);
                 });
+                held.accept(item.session().id(), item.checkpoint());
+            } catch (IOException error) {
+                fail(item.session(), failureMessages.of(error));
+            }
+        });
     }
 }

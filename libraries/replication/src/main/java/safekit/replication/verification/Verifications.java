@@ -99,11 +99,10 @@ public final class Verifications {
             result = new Signal.Verified(number, 0, 0, "the primary failed: " + bug);
         }
         Signal.Verified outcome = result;
-        sender.locked(
-                () -> {
-                    running = null;
-                    sender.put(outcome);
-                });
+        sender.locked(() -> {
+            running = null;
+            sender.put(outcome);
+        });
     }
 
     private static String trace(Throwable bug) {

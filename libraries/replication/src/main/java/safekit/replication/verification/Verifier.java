@@ -98,15 +98,14 @@ final class Verifier {
         var differs = new boolean[1];
         var range = new ArrayList<Optional<Name>>();
         boolean more =
-                listing.next(
-                        (from, to, names, nodes) -> {
-                            range.add(Optional.ofNullable(from));
-                            range.add(Optional.ofNullable(to));
-                            names(directory, range, false, names, differs);
-                            for (int i = 0; i < nodes.size(); i++) {
-                                found(directory, names.get(i), nodes.get(i), positions);
-                            }
-                        });
+                listing.next((from, to, names, nodes) -> {
+                    range.add(Optional.ofNullable(from));
+                    range.add(Optional.ofNullable(to));
+                    names(directory, range, false, names, differs);
+                    for (int i = 0; i < nodes.size(); i++) {
+                        found(directory, names.get(i), nodes.get(i), positions);
+                    }
+                });
         awaitAnswers();
         if (differs[0]) {
             recheckNames(directory, range);

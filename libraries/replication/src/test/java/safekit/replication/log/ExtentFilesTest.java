@@ -70,7 +70,8 @@ class ExtentFilesTest {
                 touch var/fill; sync -f var
                 for step in 16M 1M 64K 4K; do
                     while fallocate -o $(stat -c %s var/fill) -l $step var/fill; do :; done
-                done""");
+                done\
+                """);
     }
 
     private void sh(String script) throws IOException {

@@ -51,11 +51,10 @@ final class ArbiterLink {
         if (protection.isArbiter()) {
             client = open(setup, protection.arbiter());
         } else if (hadArbiter) {
-            loop.post(
-                    () -> {
-                        parts.board().remove(Protection.ARBITER_STATE);
-                        parts.board().remove(Protection.ARBITER_LOCK);
-                    });
+            loop.post(() -> {
+                parts.board().remove(Protection.ARBITER_STATE);
+                parts.board().remove(Protection.ARBITER_LOCK);
+            });
         }
     }
 

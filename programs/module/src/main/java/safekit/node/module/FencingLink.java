@@ -191,10 +191,8 @@ final class FencingLink {
         setState(outcome == Outcome.FAILED ? why : null);
         if (request.equals(pending)) {
             pending = null;
-            loop.raise(
-                    now ->
-                            new Event.FenceAgentEnded(
-                                    now, request.token(), outcome, why, timeoutNanos));
+            loop.raise(now ->
+                    new Event.FenceAgentEnded(now, request.token(), outcome, why, timeoutNanos));
         }
     }
 

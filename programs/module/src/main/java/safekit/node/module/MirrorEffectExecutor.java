@@ -239,10 +239,8 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
             case Effect.FencePeer(long token) -> fencing.fence(token);
             case Effect.TestFenceDevice(long token) -> fencing.test(token);
             case Effect.TestWitness(long token) ->
-                    witnesses.ask(
-                            reached ->
-                                    loop.raise(
-                                            now -> new Event.WitnessTested(now, token, reached)));
+                    witnesses.ask(reached ->
+                            loop.raise(now -> new Event.WitnessTested(now, token, reached)));
             case Effect.Run run -> begin(run);
             case Effect.KillScript _ -> parts.scripts().kill();
             case Effect.AnnounceAddresses _ -> addresses.announceAgain();

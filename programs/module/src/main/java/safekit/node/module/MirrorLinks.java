@@ -244,21 +244,18 @@ final class MirrorLinks implements ClusterMove.Module {
     private boolean survivesChange(Route now, ModuleSetup next) {
         return executor.state().hearsOn(now.ident())
                 && next.routes().stream()
-                        .anyMatch(
-                                then ->
-                                        isMove(next)
-                                                ? then.ident().equals(now.ident())
-                                                : then.local().equals(now.local())
-                                                        && then.peer().equals(now.peer()));
+                        .anyMatch(then ->
+                                isMove(next)
+                                        ? then.ident().equals(now.ident())
+                                        : then.local().equals(now.local())
+                                                && then.peer().equals(now.peer()));
     }
 
     private final class FromHeartbeats implements Listener {
         @Override
         public void heard(String ident, Heartbeat heartbeat) {
-            loop.raiseIfRoom(
-                    now ->
-                            new Event.HeartbeatReceived(
-                                    now, executor.state().lan(ident), heartbeat));
+            loop.raiseIfRoom(now ->
+                    new Event.HeartbeatReceived(now, executor.state().lan(ident), heartbeat));
         }
 
         @Override

@@ -231,11 +231,10 @@ final class MirrorProcess implements ModuleProcess {
 
         @Override
         public void mountFailed(String why) {
-            loop.post(
-                    () -> {
-                        parts.journal().write(Message.PRINT_EVENT.line(why).from("heart"));
-                        executor.submitAutomatic(Command.stopstart, "nfsadmin");
-                    });
+            loop.post(() -> {
+                parts.journal().write(Message.PRINT_EVENT.line(why).from("heart"));
+                executor.submitAutomatic(Command.stopstart, "nfsadmin");
+            });
         }
     }
 }

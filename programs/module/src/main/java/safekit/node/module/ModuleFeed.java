@@ -56,12 +56,11 @@ final class ModuleFeed {
     synchronized void finish(long timeoutMillis) {
         buffer.close();
         Deadline deadline = Deadline.after(Duration.ofMillis(timeoutMillis));
-        Interrupts.run(
-                () -> {
-                    while (watchers > 0 && !deadline.hasPassed()) {
-                        TimeUnit.NANOSECONDS.timedWait(this, deadline.remainingNanos());
-                    }
-                });
+        Interrupts.run(() -> {
+            while (watchers > 0 && !deadline.hasPassed()) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline.remainingNanos());
+            }
+        });
     }
 
     private synchronized void addWatchers(int count) {

@@ -101,11 +101,10 @@ final class ModuleLoop<E> {
     void post(Runnable action) {
         if (Thread.currentThread().equals(thread)) {
             long cause = journal.cause();
-            own.add(
-                    () -> {
-                        journal.follows(cause);
-                        action.run();
-                    });
+            own.add(() -> {
+                journal.follows(cause);
+                action.run();
+            });
             return;
         }
         boolean done = false;
@@ -140,12 +139,11 @@ final class ModuleLoop<E> {
         turnAt = BootClock.nanos();
         try {
             begin();
-            Interrupts.run(
-                    () -> {
-                        while (!stopped) {
-                            turn();
-                        }
-                    });
+            Interrupts.run(() -> {
+                while (!stopped) {
+                    turn();
+                }
+            });
         } finally {
             stopped = true;
         }

@@ -21,14 +21,13 @@ class ModuleLoopTest {
         try (var log = new ModuleLog(directory.resolve("log.db"))) {
             var loop = new ModuleLoop<String>(1_000_000, "test", new Journal(log));
             var told = new CompletableFuture<Integer>();
-            Thread.setDefaultUncaughtExceptionHandler(
-                    (_, _) -> {
-                        try {
-                            told.complete(loop.awaitEnd(0));
-                        } catch (InterruptedException e) {
-                            told.completeExceptionally(e);
-                        }
-                    });
+            Thread.setDefaultUncaughtExceptionHandler((_, _) -> {
+                try {
+                    told.complete(loop.awaitEnd(0));
+                } catch (InterruptedException e) {
+                    told.completeExceptionally(e);
+                }
+            });
             loop.start(
                     new ModuleLoop.Machine<>() {
                         @Override

@@ -365,12 +365,11 @@ class DraftsTest {
         assertThat(words.userconfig())
                 .filteredOn(each -> each.path().equals("safe/service/rfs"))
                 .flatMap(each -> each.attributes())
-                .anySatisfy(
-                        each -> {
-                            assertThat(each.name()).isEqualTo("async");
-                            assertThat(each.values()).containsExactlyInAnyOrder("second", "none");
-                            assertThat(each.defaultValue()).isEqualTo("second");
-                            assertThat(each.live()).isTrue();
-                        });
+                .anySatisfy(each -> {
+                    assertThat(each.name()).isEqualTo("async");
+                    assertThat(each.values()).containsExactlyInAnyOrder("second", "none");
+                    assertThat(each.defaultValue()).isEqualTo("second");
+                    assertThat(each.live()).isTrue();
+                });
     }
 }

@@ -51,14 +51,13 @@ class RenamedPairTest {
     void a_rename_counts_although_safeadmin_died_right_after_it_stored_the_cluster()
             throws IOException {
         String renamed = applied().replace("node1", "alpha").replace("node2", "beta");
-        node.restartDaemon(
-                () -> {
-                    try {
-                        files.writeApplied(ClusterFiles.Applied.of(renamed, null, 1, false));
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                });
+        node.restartDaemon(() -> {
+            try {
+                files.writeApplied(ClusterFiles.Applied.of(renamed, null, 1, false));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
         assertThat(pair()).isEqualTo(new PairFile(List.of("alpha", "beta"), ""));
     }
 

@@ -145,11 +145,10 @@ class SupervisionTest {
         var ended = new CountDownLatch(1);
         Thread.ofPlatform()
                 .daemon()
-                .start(
-                        () -> {
-                            TestNode.ok(shutdown());
-                            ended.countDown();
-                        });
+                .start(() -> {
+                    TestNode.ok(shutdown());
+                    ended.countDown();
+                });
         assertThat(ended.await(300, TimeUnit.MILLISECONDS)).isFalse();
         cleaned.countDown();
         assertThat(ended.await(20, TimeUnit.SECONDS)).isTrue();
@@ -314,14 +313,13 @@ class SupervisionTest {
     void a_new_safeadmin_cuts_a_dead_module_off_before_it_cleans_up() throws IOException {
         start();
         node.events.clear();
-        node.restartDaemon(
-                () -> {
-                    String noted = content(node.home.module("mirror").userVar().resolve("process"));
-                    long pid = Long.parseLong(noted.split(" ", -1)[0]);
-                    ProcessHandle process = ProcessHandle.of(pid).orElseThrow();
-                    process.destroyForcibly();
-                    process.onExit().join();
-                });
+        node.restartDaemon(() -> {
+            String noted = content(node.home.module("mirror").userVar().resolve("process"));
+            long pid = Long.parseLong(noted.split(" ", -1)[0]);
+            ProcessHandle process = ProcessHandle.of(pid).orElseThrow();
+            process.destroyForcibly();
+            process.onExit().join();
+        });
         TestNode.await("restart", () -> node.events.contains("end"));
         assertThat(node.events).startsWith("cut off", "clean", "begin");
     }
@@ -443,11 +441,10 @@ class SupervisionTest {
     void what_ran_before_an_update_of_the_first_version_runs_after_it() throws IOException {
         TestNode.ok(node.run("boot", "module=mirror", "value=off"));
         start();
-        node.restartInOrder(
-                () -> {
-                    delete(node.home.var().resolve("safeadmin.boot"));
-                    delete(node.home.module("mirror").userVar().resolve("boot.pending"));
-                });
+        node.restartInOrder(() -> {
+            delete(node.home.var().resolve("safeadmin.boot"));
+            delete(node.home.module("mirror").userVar().resolve("boot.pending"));
+        });
         TestNode.await("start", () -> node.isState("ALONE Ready"));
     }
 

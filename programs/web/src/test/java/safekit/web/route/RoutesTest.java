@@ -47,10 +47,9 @@ class RoutesTest {
                         "module package",
                         "web settings");
         assertThat(Routes.all())
-                .allSatisfy(
-                        route ->
-                                assertThat(route.fields())
-                                        .doesNotContainKeys("user", "identity", "pid", "file"));
+                .allSatisfy(route ->
+                        assertThat(route.fields())
+                                .doesNotContainKeys("user", "identity", "pid", "file"));
         // For the log it is a time; for other operations it is a path on the node.
         assertThat(Routes.all())
                 .filteredOn(route -> route.fields().containsKey("from"))

@@ -50,11 +50,10 @@ final class RunningService implements AutoCloseable {
         daemon = new ScriptedDaemon(socket);
         server = new WebServer(socket, directory.resolve("console"), limits);
         var run =
-                new FutureTask<>(
-                        () -> {
-                            server.run();
-                            return true;
-                        });
+                new FutureTask<>(() -> {
+                    server.run();
+                    return true;
+                });
         Thread.ofPlatform().daemon().start(run);
         subscription = daemon.next("web settings");
         subscription.emit(plain(Login.PASSWORD, false));

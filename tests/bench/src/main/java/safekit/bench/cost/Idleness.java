@@ -49,12 +49,9 @@ public final class Idleness {
      */
     private static List<Double> used(Pair pair) {
         return pair.nodes().stream()
-                .flatMap(
-                        node ->
-                                List.of(
-                                        used(node, node.daemonProcess()),
-                                        used(node, node.moduleProcess()))
-                                        .stream())
+                .flatMap(node ->
+                        List.of(used(node, node.daemonProcess()), used(node, node.moduleProcess()))
+                                .stream())
                 .toList();
     }
 

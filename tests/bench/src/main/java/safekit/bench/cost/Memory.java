@@ -54,11 +54,10 @@ public final class Memory {
     }
 
     public void report(Report report) {
-        samples.forEach(
-                (name, sizes) -> {
-                    report.add(figure(name + "_rss", sizes, Sizes::rss));
-                    report.add(figure(name + "_pss", sizes, Sizes::pss));
-                });
+        samples.forEach((name, sizes) -> {
+            report.add(figure(name + "_rss", sizes, Sizes::rss));
+            report.add(figure(name + "_pss", sizes, Sizes::pss));
+        });
     }
 
     private Figure figure(String name, List<Sizes> sizes, Function<Sizes, Double> size) {

@@ -23,18 +23,18 @@ public record MariadbEngine() implements Engine {
     @Override
     public String create() {
         return """
-    set -e
-    mariadb-install-db --user=mysql --datadir="$PWD/replicated" --skip-test-db
-    install -d -o mysql replicated/test
-    cat >replicated/my.cnf <<END
-    [mariadbd]
-    skip_grant_tables
-    skip_name_resolve
-    innodb_buffer_pool_size=2G
-    innodb_log_file_size=1G
-    tmpdir=$PWD/sort
-    END
-    """;
+        set -e
+        mariadb-install-db --user=mysql --datadir="$PWD/replicated" --skip-test-db
+        install -d -o mysql replicated/test
+        cat >replicated/my.cnf <<END
+        [mariadbd]
+        skip_grant_tables
+        skip_name_resolve
+        innodb_buffer_pool_size=2G
+        innodb_log_file_size=1G
+        tmpdir=$PWD/sort
+        END
+        """;
     }
 
     @Override

@@ -27,15 +27,13 @@ public final class Samples {
     }
 
     public void report() {
-        all.forEach(
-                (series, samples) ->
-                        report.add(
-                                Figure.median(
-                                        "%s_%s.%s"
-                                                .formatted(workload, series.figure, series.target),
-                                        series.unit,
-                                        samples,
-                                        baseline(series))));
+        all.forEach((series, samples) ->
+                report.add(
+                        Figure.median(
+                                "%s_%s.%s".formatted(workload, series.figure, series.target),
+                                series.unit,
+                                samples,
+                                baseline(series))));
     }
 
     private List<Double> baseline(Series series) {

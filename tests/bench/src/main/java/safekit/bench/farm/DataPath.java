@@ -95,13 +95,12 @@ public final class DataPath {
     }
 
     public void report(Report report) {
-        measured.forEach(
-                (name, loads) -> {
-                    if (!name.equals(DIRECT)) {
-                        report.add(figure("requests_" + name, "1/s", loads, Load::perSecond));
-                        report.add(figure("latency_" + name, "us", loads, Load::latency));
-                    }
-                });
+        measured.forEach((name, loads) -> {
+            if (!name.equals(DIRECT)) {
+                report.add(figure("requests_" + name, "1/s", loads, Load::perSecond));
+                report.add(figure("latency_" + name, "us", loads, Load::latency));
+            }
+        });
     }
 
     private Figure figure(

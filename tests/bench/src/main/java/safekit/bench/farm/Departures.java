@@ -134,28 +134,24 @@ public final class Departures {
     }
 
     public void report(Report report) {
-        outages.forEach(
-                (name, millis) -> {
-                    var figure =
-                            Figure.median(
-                                    "death_beyond_detection_" + name, "ms", millis, List.of());
-                    report.add(figure);
-                    report.view(figure.at("_max", MOST));
-                });
+        outages.forEach((name, millis) -> {
+            var figure = Figure.median("death_beyond_detection_" + name, "ms", millis, List.of());
+            report.add(figure);
+            report.view(figure.at("_max", MOST));
+        });
         if (!updates.isEmpty()) {
             report.add(Figure.median("map_update", "ms", updates, List.of()));
         }
-        failures.forEach(
-                (name, failed) -> {
-                    var figure =
-                            new Figure(
-                                    "stop_failed_" + name,
-                                    "requests",
-                                    FOUR_OF_FIVE,
-                                    failed,
-                                    asked.getOrDefault(name, List.of()));
-                    report.add(figure);
-                    report.view(figure.at("_max", MOST));
-                });
+        failures.forEach((name, failed) -> {
+            var figure =
+                    new Figure(
+                            "stop_failed_" + name,
+                            "requests",
+                            FOUR_OF_FIVE,
+                            failed,
+                            asked.getOrDefault(name, List.of()));
+            report.add(figure);
+            report.view(figure.at("_max", MOST));
+        });
     }
 }

@@ -99,14 +99,13 @@ public final class FarmBed implements AutoCloseable {
         return servers.lab()
                 .client()
                 .network()
-                .call(
-                        () -> {
-                            try {
-                                return Http.ask(client, service, "/", PATIENCE).body().strip();
-                            } catch (IOException nobody) {
-                                return "";
-                            }
-                        });
+                .call(() -> {
+                    try {
+                        return Http.ask(client, service, "/", PATIENCE).body().strip();
+                    } catch (IOException nobody) {
+                        return "";
+                    }
+                });
     }
 
     /**

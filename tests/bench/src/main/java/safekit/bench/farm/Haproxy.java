@@ -48,20 +48,21 @@ final class Haproxy implements Contender {
                             .formatted(node.name(), address.getHostString(), address.getPort()));
         }
         return """
-               global
-                 stats socket ipv4@127.0.0.1:%d level admin
-               defaults
-                 mode tcp
-                 timeout connect 5s
-                 timeout client 1m
-                 timeout server 1m
-                 option redispatch 1
-               listen farm
-                 bind :%d
-                 balance source
-                 hash-type consistent
-                 default-server check inter %dms fall %d rise 2
-               %s"""
+        global
+          stats socket ipv4@127.0.0.1:%d level admin
+        defaults
+          mode tcp
+          timeout connect 5s
+          timeout client 1m
+          timeout server 1m
+          option redispatch 1
+        listen farm
+          bind :%d
+          balance source
+          hash-type consistent
+          default-server check inter %dms fall %d rise 2
+        %s\
+        """
                 .formatted(ADMIN_PORT, FarmBed.PORT, CHECK.toMillis(), FALLS, servers);
     }
 

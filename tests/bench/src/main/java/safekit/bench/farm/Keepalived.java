@@ -100,15 +100,15 @@ final class Keepalived implements Contender {
         int distance = Math.floorMod(node - number, bed.nodes().size());
         int priority = distance == 0 ? MASTER : BACKUP - distance + 1;
         return """
-               vrrp_instance address%d {
-                 state BACKUP
-                 interface %s
-                 virtual_router_id %1$d
-                 priority %d
-                 advert_int %.1f
-                 virtual_ipaddress { %s/24 }
-               }
-               """
+        vrrp_instance address%d {
+          state BACKUP
+          interface %s
+          virtual_router_id %1$d
+          priority %d
+          advert_int %.1f
+          virtual_ipaddress { %s/24 }
+        }
+        """
                 .formatted(
                         number + 1,
                         bed.servers().lab().lans().getFirst().hostInterface(),

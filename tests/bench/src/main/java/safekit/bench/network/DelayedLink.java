@@ -77,13 +77,12 @@ public final class DelayedLink {
                 "sh",
                 "-c",
                 "exec socat -u -b 1048576 TCP-LISTEN:5999,fork /dev/null");
-        atEachDelay(
-                delay -> {
-                    String name = "link_" + delay + "ms.";
-                    report.add(Figure.median(name + "round_trip", "us", pingMicros(), List.of()));
-                    List<Double> bandwidth = List.of(mebibytesPerSecond());
-                    report.add(Figure.median(name + "bandwidth", "MiB/s", bandwidth, List.of()));
-                });
+        atEachDelay(delay -> {
+            String name = "link_" + delay + "ms.";
+            report.add(Figure.median(name + "round_trip", "us", pingMicros(), List.of()));
+            List<Double> bandwidth = List.of(mebibytesPerSecond());
+            report.add(Figure.median(name + "bandwidth", "MiB/s", bandwidth, List.of()));
+        });
     }
 
     String primaryAddress() {

@@ -50,33 +50,33 @@ public final class PatroniCluster implements DatabaseCluster {
     private String configureScript(LabHost host) {
         // The watchdog is off because a lab host shares /dev with the machine.
         return """
-            set -e
-            install -d -o postgres patroni
-            cat >patroni/config.yml <<END
-            scope: bench
-            name: %1$s
-            restapi: {listen: '%2$s:8008', connect_address: '%2$s:8008'}
-            etcd3: {hosts: '%3$s'}
-            watchdog: {mode: 'off'}
-            bootstrap:
-              dcs:
-                synchronous_mode: true
-                postgresql: {use_pg_rewind: true}
-              initdb: [data-checksums]
-            postgresql:
-              listen: %2$s:5432
-              connect_address: %2$s:5432
-              data_dir: %4$s
-              bin_dir: $(ls -dv /usr/lib/postgresql/*/bin | tail -n 1)
-              pgpass: /tmp/pgpass
-              parameters: {unix_socket_directories: /tmp, %5$s}
-              basebackup: {checkpoint: fast}
-              pg_hba: [host all all samenet trust, host replication all samenet trust]
-              authentication:
-                superuser: {username: postgres}
-                replication: {username: replicator}
-            END
-            """
+        set -e
+        install -d -o postgres patroni
+        cat >patroni/config.yml <<END
+        scope: bench
+        name: %1$s
+        restapi: {listen: '%2$s:8008', connect_address: '%2$s:8008'}
+        etcd3: {hosts: '%3$s'}
+        watchdog: {mode: 'off'}
+        bootstrap:
+          dcs:
+            synchronous_mode: true
+            postgresql: {use_pg_rewind: true}
+          initdb: [data-checksums]
+        postgresql:
+          listen: %2$s:5432
+          connect_address: %2$s:5432
+          data_dir: %4$s
+          bin_dir: $(ls -dv /usr/lib/postgresql/*/bin | tail -n 1)
+          pgpass: /tmp/pgpass
+          parameters: {unix_socket_directories: /tmp, %5$s}
+          basebackup: {checkpoint: fast}
+          pg_hba: [host all all samenet trust, host replication all samenet trust]
+          authentication:
+            superuser: {username: postgres}
+            replication: {username: replicator}
+        END
+        """
                 .formatted(
                         host.name(),
                         address(host),

@@ -55,15 +55,15 @@ public final class SafeKitCluster implements DatabaseCluster {
         // Without loop_interval="0", the fourth crash would cause a failover instead of a restart.
         // Escalation ignores that setting, and would also delay the repeated restarts.
         return """
-            set -e
-            cd safekit/modules/%s
-            sed -i 's|10.1.0.126|%s|; s|/srv/[a-z]*|%s|
-                s|<user>|&<var name="MYSQL_HOME" value="%%DIRECTORY%%"/>|
-                s| recovery="escalate"||; s|<service |&loop_interval="0" |' conf/userconfig.xml
-            sed -i '%s' conf/userconfig.xml
-            sed -i '1a date +%%s%%N >>%s' bin/stop_prim
-            sed -i '1a date +%%s%%N >%s' bin/start_prim
-            """
+        set -e
+        cd safekit/modules/%s
+        sed -i 's|10.1.0.126|%s|; s|/srv/[a-z]*|%s|
+            s|<user>|&<var name="MYSQL_HOME" value="%%DIRECTORY%%"/>|
+            s| recovery="escalate"||; s|<service |&loop_interval="0" |' conf/userconfig.xml
+        sed -i '%s' conf/userconfig.xml
+        sed -i '1a date +%%s%%N >>%s' bin/stop_prim
+        sed -i '1a date +%%s%%N >%s' bin/start_prim
+        """
                 .formatted(
                         node.module(),
                         pair.virtualAddress(),

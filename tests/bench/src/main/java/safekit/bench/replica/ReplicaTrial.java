@@ -101,12 +101,11 @@ public final class ReplicaTrial {
     /** The checkpoint in the middle writes a burst, and makes the server log whole pages again. */
     private void measureAge() {
         CompletableFuture<String> load =
-                CompletableFuture.supplyAsync(
-                        () -> {
-                            run(server.pgbenchAtRate(CLIENTS, 3 * seconds, STEADY_RATE));
-                            run(server.query("checkpoint"));
-                            return run(server.pgbenchAtRate(CLIENTS, 3 * seconds, STEADY_RATE));
-                        });
+                CompletableFuture.supplyAsync(() -> {
+                    run(server.pgbenchAtRate(CLIENTS, 3 * seconds, STEADY_RATE));
+                    run(server.query("checkpoint"));
+                    return run(server.pgbenchAtRate(CLIENTS, 3 * seconds, STEADY_RATE));
+                });
         var ages = new ArrayList<Double>();
         for (Instant newest = site.newest().orElseThrow().time(); !load.isDone(); ) {
             Instant next = site.awaitPointAfter(newest).time();

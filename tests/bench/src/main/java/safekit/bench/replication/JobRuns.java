@@ -91,13 +91,12 @@ public final class JobRuns {
         host.exec(DEADLINE, "sync").orThrow(); // What an earlier job left would disturb this one.
         Measured measured = Measured.parse(turns(job, scale, targets), names);
         measured.failures()
-                .forEach(
-                        (target, why) -> {
-                            if (!FOREIGN.contains(target)) {
-                                throw new AssertionError(job + " on " + target + ": " + why);
-                            }
-                            report.remark("skipped: " + job + " on " + target + ", " + why);
-                        });
+                .forEach((target, why) -> {
+                    if (!FOREIGN.contains(target)) {
+                        throw new AssertionError(job + " on " + target + ": " + why);
+                    }
+                    report.remark("skipped: " + job + " on " + target + ", " + why);
+                });
         measured.skippedTurns().forEach(why -> report.remark("skipped: " + job + " on " + why));
         measured.report(report, names);
         for (Mirror mirror : bed.mirrors) {
@@ -108,10 +107,9 @@ public final class JobRuns {
     private void warmUp(String job) {
         List<Target> ours =
                 bed.targets.stream()
-                        .filter(
-                                target ->
-                                        !FOREIGN.contains(target.name())
-                                                && !target.name().equals(Target.RAW))
+                        .filter(target ->
+                                !FOREIGN.contains(target.name())
+                                        && !target.name().equals(Target.RAW))
                         .toList();
         turns(job, scale.withTurns(2 * scale.turns()), ours);
     }

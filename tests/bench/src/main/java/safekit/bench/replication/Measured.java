@@ -82,21 +82,19 @@ final class Measured {
 
     /** Adds all figures to the report, with the targets in this order. */
     void report(Report report, List<String> targets) {
-        samples.forEach(
-                (name, of) -> {
-                    for (String target : targets) {
-                        compare(report, name, of, target, Target.RAW);
-                    }
-                    if (name.endsWith(LATENCY)) {
-                        targets.forEach(target -> added(report, name, of, target, Target.RAW));
-                        targets.stream()
-                                .filter(target -> !UNREPLICATED.contains(target))
-                                .forEach(target -> added(report, name, of, target, Target.ALONE));
-                    } else {
-                        OTHERS.forEach(
-                                two -> compare(report, name, of, two.getFirst(), two.getLast()));
-                    }
-                });
+        samples.forEach((name, of) -> {
+            for (String target : targets) {
+                compare(report, name, of, target, Target.RAW);
+            }
+            if (name.endsWith(LATENCY)) {
+                targets.forEach(target -> added(report, name, of, target, Target.RAW));
+                targets.stream()
+                        .filter(target -> !UNREPLICATED.contains(target))
+                        .forEach(target -> added(report, name, of, target, Target.ALONE));
+            } else {
+                OTHERS.forEach(two -> compare(report, name, of, two.getFirst(), two.getLast()));
+            }
+        });
     }
 
     private static void compare(

@@ -59,12 +59,11 @@ final class OutageArea implements Area {
                 }
             }
         }
-        samples.forEach(
-                (name, values) -> {
-                    Figure figure = Figure.median(name, "ms", values, List.of());
-                    report.add(figure);
-                    report.view(figure.at("_max", 100));
-                });
+        samples.forEach((name, values) -> {
+            Figure figure = Figure.median(name, "ms", values, List.of());
+            report.add(figure);
+            report.view(figure.at("_max", 100));
+        });
     }
 
     private static Map<String, Double> outages(

@@ -61,9 +61,8 @@ record ScriptArea(String name, String script, List<String> targets, String condi
                 }
             }
         }
-        samples.forEach(
-                (key, values) ->
-                        report.add(Figure.median(key.get(0), key.get(1), values, List.of())));
+        samples.forEach((key, values) ->
+                report.add(Figure.median(key.get(0), key.get(1), values, List.of())));
     }
 
     private List<String> run(String target, int rounds) {

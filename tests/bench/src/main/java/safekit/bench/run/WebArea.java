@@ -101,18 +101,16 @@ final class WebArea implements PairArea {
         processes.put(
                 "client",
                 () -> ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis());
-        processes.forEach(
-                (name, used) -> {
-                    double before = used.getAsDouble();
-                    long first = load.answered();
-                    Await.until(
-                            "the requests are answered",
-                            Duration.ofMinutes(1),
-                            () -> load.answered() - first >= CPU_REQUESTS);
-                    double each =
-                            (used.getAsDouble() - before) / (double) (load.answered() - first);
-                    report.add(Figure.median(name + "_cpu", "us", one(each * 1000), List.of()));
-                });
+        processes.forEach((name, used) -> {
+            double before = used.getAsDouble();
+            long first = load.answered();
+            Await.until(
+                    "the requests are answered",
+                    Duration.ofMinutes(1),
+                    () -> load.answered() - first >= CPU_REQUESTS);
+            double each = (used.getAsDouble() - before) / (double) (load.answered() - first);
+            report.add(Figure.median(name + "_cpu", "us", one(each * 1000), List.of()));
+        });
     }
 
     /** From utime and stime, which include threads that have ended. A tick is 10 ms. */

@@ -84,18 +84,12 @@ public final class Takeovers {
 
     /** Reports these takeovers with those of another series as their baseline. */
     public void compare(Report report, Takeovers baseline) {
-        measured.forEach(
-                (cause, all) -> {
-                    String name = cause.name().toLowerCase(Locale.ROOT);
-                    List<Takeover> others = baseline.measured.getOrDefault(cause, List.of());
-                    report.add(figure(name + "_outage", all, others, Takeover::outage));
-                    report.add(
-                            figure(
-                                    name + "_before_start_prim",
-                                    all,
-                                    others,
-                                    Takeover::beforeStart));
-                });
+        measured.forEach((cause, all) -> {
+            String name = cause.name().toLowerCase(Locale.ROOT);
+            List<Takeover> others = baseline.measured.getOrDefault(cause, List.of());
+            report.add(figure(name + "_outage", all, others, Takeover::outage));
+            report.add(figure(name + "_before_start_prim", all, others, Takeover::beforeStart));
+        });
     }
 
     private static Figure figure(
@@ -107,22 +101,21 @@ public final class Takeovers {
     }
 
     public void report(Report report) {
-        measured.forEach(
-                (cause, all) -> {
-                    String name = cause.name().toLowerCase(Locale.ROOT);
-                    report.add(
-                            Figure.median(
-                                    name + "_outage",
-                                    "ms",
-                                    each(all, Takeover::outage),
-                                    each(all, Takeover::scripts)));
-                    report.add(
-                            Figure.median(
-                                    name + "_before_start_prim",
-                                    "ms",
-                                    each(all, Takeover::beforeStart),
-                                    List.of()));
-                });
+        measured.forEach((cause, all) -> {
+            String name = cause.name().toLowerCase(Locale.ROOT);
+            report.add(
+                    Figure.median(
+                            name + "_outage",
+                            "ms",
+                            each(all, Takeover::outage),
+                            each(all, Takeover::scripts)));
+            report.add(
+                    Figure.median(
+                            name + "_before_start_prim",
+                            "ms",
+                            each(all, Takeover::beforeStart),
+                            List.of()));
+        });
         List<Takeover> all = measured.values().stream().flatMap(List::stream).toList();
         report.add(Figure.median("resolution", "ms", each(all, Takeover::resolution), List.of()));
     }

@@ -121,10 +121,8 @@ final class Backups {
     /** Whether a restore may have removed this note from the service. */
     boolean tookBack(AcknowledgedNote note) {
         return rollbacks.stream()
-                .anyMatch(
-                        one ->
-                                one.from() <= note.answeredNanos()
-                                        && note.sentNanos() <= one.until());
+                .anyMatch(one ->
+                        one.from() <= note.answeredNanos() && note.sentNanos() <= one.until());
     }
 
     /** The notes in the previous data that the restores have kept. */

@@ -13,11 +13,11 @@ record MemoryLimit(Path link) {
     /** With cgroup v2, a group that has processes cannot have limited children. */
     private static final String CREATE =
             """
-    own=$(sed -n 's/^[0-9]*:memory://p' /proc/self/cgroup)
-    if [ -n "$own" ]; then file=memory.limit_in_bytes; else file=memory.max; fi
-    group=/sys/fs/cgroup${own:+/memory$own}/$1
-    ln -s "$group" "$0" && mkdir "$group" && echo "$2" >"$group/$file"
-    """;
+            own=$(sed -n 's/^[0-9]*:memory://p' /proc/self/cgroup)
+            if [ -n "$own" ]; then file=memory.limit_in_bytes; else file=memory.max; fi
+            group=/sys/fs/cgroup${own:+/memory$own}/$1
+            ln -s "$group" "$0" && mkdir "$group" && echo "$2" >"$group/$file"
+            """;
 
     static MemoryLimit create(Path lab, String name, long bytes) {
         Path link = lab.resolve(name + SUFFIX);

@@ -54,11 +54,10 @@ public record NetworkNamespace(String name) {
      */
     public <T> T call(Callable<T> body) {
         var task =
-                new FutureTask<T>(
-                        () -> {
-                            Kernel.enterNetwork(path());
-                            return body.call();
-                        });
+                new FutureTask<T>(() -> {
+                    Kernel.enterNetwork(path());
+                    return body.call();
+                });
         Thread thread = Thread.ofPlatform().daemon().name("in " + name).start(task);
         try {
             return task.get(CALL.toMillis(), TimeUnit.MILLISECONDS);
@@ -80,10 +79,9 @@ public record NetworkNamespace(String name) {
         return Thread.ofPlatform()
                 .daemon()
                 .name(threadName)
-                .start(
-                        () -> {
-                            Kernel.enterNetwork(path());
-                            body.run();
-                        });
+                .start(() -> {
+                    Kernel.enterNetwork(path());
+                    body.run();
+                });
     }
 }

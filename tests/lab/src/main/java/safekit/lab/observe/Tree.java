@@ -62,17 +62,8 @@ public record Tree(String host, Map<String, Entry> entries) {
 
     public Tree withoutTimes() {
         var rest = new TreeMap<>(entries);
-        rest.replaceAll(
-                (_, e) ->
-                        new Entry(
-                                e.type,
-                                e.size,
-                                e.mode,
-                                e.owner,
-                                "",
-                                e.target,
-                                e.sameFileAs,
-                                e.content));
+        rest.replaceAll((_, e) ->
+                new Entry(e.type, e.size, e.mode, e.owner, "", e.target, e.sameFileAs, e.content));
         return new Tree(host, rest);
     }
 

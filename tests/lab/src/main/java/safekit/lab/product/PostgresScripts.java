@@ -21,32 +21,32 @@ public final class PostgresScripts {
     private static final String START =
             HEAD
                     + """
-            data=$NOTES_DIRECTORY/pg
-            if [ ! -e $data ]; then
-              # Under its name when it is whole and on the disk: the first start may be cut off.
-              rm -rf $data.new
-              install -d -o postgres -m 700 $data.new
-              $as_postgres initdb -D $data.new -k -A trust || exit 1
-              echo 'host all all 0.0.0.0/0 trust' >>$data.new/pg_hba.conf
-              sync $data.new/pg_hba.conf && mv $data.new $data || exit 1
-            fi
-            rm -f $data/postmaster.pid
-            settings="-c listen_addresses=* -c unix_socket_directories=/tmp -c autovacuum=off"
-            settings="$settings -c checkpoint_timeout=30s -c max_wal_size=128MB"
-            # A recovery syncs each of a thousand files. On a slow disk that takes longer than the
-            # minute after which pg_ctl gives up; the test has a deadline of its own.
-            export PGCTLTIMEOUT=86400
-            $as_postgres pg_ctl -D $data -l /tmp/postgres.log -o "$settings" -w start \\
-              || "$SAFE/safekit" stop -i start_prim
-            """;
+                    data=$NOTES_DIRECTORY/pg
+                    if [ ! -e $data ]; then
+                      # Under its name when it is whole and on the disk: the first start may be cut off.
+                      rm -rf $data.new
+                      install -d -o postgres -m 700 $data.new
+                      $as_postgres initdb -D $data.new -k -A trust || exit 1
+                      echo 'host all all 0.0.0.0/0 trust' >>$data.new/pg_hba.conf
+                      sync $data.new/pg_hba.conf && mv $data.new $data || exit 1
+                    fi
+                    rm -f $data/postmaster.pid
+                    settings="-c listen_addresses=* -c unix_socket_directories=/tmp -c autovacuum=off"
+                    settings="$settings -c checkpoint_timeout=30s -c max_wal_size=128MB"
+                    # A recovery syncs each of a thousand files. On a slow disk that takes longer than the
+                    # minute after which pg_ctl gives up; the test has a deadline of its own.
+                    export PGCTLTIMEOUT=86400
+                    $as_postgres pg_ctl -D $data -l /tmp/postgres.log -o "$settings" -w start \\
+                      || "$SAFE/safekit" stop -i start_prim
+                    """;
 
     private static final String STOP =
             HEAD
                     + """
-            mode=fast
-            [ "$1" = force ] && mode=immediate
-            $as_postgres pg_ctl -D $NOTES_DIRECTORY/pg -m $mode -w stop || true
-            """;
+                    mode=fast
+                    [ "$1" = force ] && mode=immediate
+                    $as_postgres pg_ctl -D $NOTES_DIRECTORY/pg -m $mode -w stop || true
+                    """;
 
     private PostgresScripts() {}
 

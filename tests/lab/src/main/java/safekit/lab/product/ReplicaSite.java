@@ -77,17 +77,17 @@ public record ReplicaSite(Pair pair, String module) {
         // acknowledgements and so takes little CPU time.
         String delay =
                 """
-            set -e
-            for tap in near far; do
-                ip tuntap add $tap mode tap
-                ip link set $tap address $(cat /sys/class/net/eth0/address) arp off txqueuelen 10000 up
-                echo tap://$tap >/run/$tap
-            done
-            echo 0 | tee /proc/sys/net/ipv4/conf/*/rp_filter
-            wirefilter --daemon -v /run/near:/run/far -d %d
-            tc qdisc add dev far ingress
-            tc filter add dev far ingress protocol ip u32 match u32 0 0 action mirred egress redirect dev eth0
-            """
+                set -e
+                for tap in near far; do
+                    ip tuntap add $tap mode tap
+                    ip link set $tap address $(cat /sys/class/net/eth0/address) arp off txqueuelen 10000 up
+                    echo tap://$tap >/run/$tap
+                done
+                echo 0 | tee /proc/sys/net/ipv4/conf/*/rp_filter
+                wirefilter --daemon -v /run/near:/run/far -d %d
+                tc qdisc add dev far ingress
+                tc filter add dev far ingress protocol ip u32 match u32 0 0 action mirred egress redirect dev eth0
+                """
                         .formatted(ROUND_TRIP_MILLIS);
         node().sh(delay).orThrow();
         for (Node peer : pair.nodes()) {

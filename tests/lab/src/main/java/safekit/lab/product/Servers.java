@@ -57,10 +57,9 @@ public final class Servers implements AutoCloseable {
         Servers servers = installed(count, module, progress, lans);
         try {
             Clusters.configure(servers.lab, servers.nodes);
-            servers.nodes.forEach(
-                    node ->
-                            node.prepare("module", "install", "-m", module, "-M", "1", "farm.safe")
-                                    .orThrow());
+            servers.nodes.forEach(node ->
+                    node.prepare("module", "install", "-m", module, "-M", "1", "farm.safe")
+                            .orThrow());
             return servers;
         } catch (RuntimeException | Error failure) {
             servers.close();
@@ -210,14 +209,13 @@ public final class Servers implements AutoCloseable {
     private Http.Answer ask(Question question) {
         return lab.client()
                 .network()
-                .call(
-                        () -> {
-                            try {
-                                return question.ask();
-                            } catch (IOException nobody) {
-                                return new Http.Answer(0, "");
-                            }
-                        });
+                .call(() -> {
+                    try {
+                        return question.ask();
+                    } catch (IOException nobody) {
+                        return new Http.Answer(0, "");
+                    }
+                });
     }
 
     /** States and logs of all nodes. */

@@ -122,12 +122,11 @@ record AccessTable(ApiContract contract, String module, String ownAddress) {
             body.remove("current"); // A wrong password would count as a failed login.
         }
         Map.of("module", ABSENT, "name", ABSENT, "address", ownAddress)
-                .forEach(
-                        (name, value) -> {
-                            if (body.has(name)) {
-                                body.put(name, value);
-                            }
-                        });
+                .forEach((name, value) -> {
+                    if (body.has(name)) {
+                        body.put(name, value);
+                    }
+                });
         if (json.at("/schema/properties").has("nodes")) {
             body.put("nodes", ABSENT);
         }

@@ -72,12 +72,11 @@ class ApplicationTemplatesTest extends OnServers {
         String file = "safekit/modules/" + name + "/conf/userconfig.xml";
         var all = new TreeMap<>(adapted);
         all.put("10.1.0.126", address(name));
-        all.forEach(
-                (example, here) ->
-                        module.sh(
-                                        "grep -q '%1$s' %3$s && sed -i 's|%1$s|%2$s|' %3$s"
-                                                .formatted(example, here, file))
-                                .orThrow());
+        all.forEach((example, here) ->
+                module.sh(
+                                "grep -q '%1$s' %3$s && sed -i 's|%1$s|%2$s|' %3$s"
+                                        .formatted(example, here, file))
+                        .orThrow());
         return module.order("config");
     }
 
@@ -185,12 +184,10 @@ class ApplicationTemplatesTest extends OnServers {
         nodes.forEach(node -> node.sh("mount -t tmpfs tmpfs /var/lib/nginx").orThrow());
         List<Node> farm =
                 nodes.stream()
-                        .map(
-                                node -> {
-                                    node.sh("echo '" + HOSTNAME + "' >nginx.conf").orThrow();
-                                    return module(
-                                            node, "nginx", Map.of("/etc/nginx/nginx.conf", file));
-                                })
+                        .map(node -> {
+                            node.sh("echo '" + HOSTNAME + "' >nginx.conf").orThrow();
+                            return module(node, "nginx", Map.of("/etc/nginx/nginx.conf", file));
+                        })
                         .toList();
         farm.forEach(Node::start);
         farm.forEach(node -> node.becomes("UP Ready"));

@@ -200,26 +200,24 @@ class BucketArbiterTest extends WithArbiter {
         store.restart();
         String overlay = "echo '%s' >>%s && mount --bind %2$s %s";
         pair.nodes()
-                .forEach(
-                        node ->
-                                node.sh(
-                                                "cp /etc/hosts names && "
-                                                        + overlay.formatted(
-                                                                store.address() + " store.test",
-                                                                "names",
-                                                                "/etc/hosts"))
-                                        .orThrow());
+                .forEach(node ->
+                        node.sh(
+                                        "cp /etc/hosts names && "
+                                                + overlay.formatted(
+                                                        store.address() + " store.test",
+                                                        "names",
+                                                        "/etc/hosts"))
+                                .orThrow());
         String arguments = LOCKS + " --endpoint store.test:9002";
         isRefused(add(node1, CREDENTIALS, arguments), "TLS failed");
         pair.nodes()
-                .forEach(
-                        node ->
-                                node.sh(
-                                                overlay.formatted(
-                                                        certificate,
-                                                        "cas",
-                                                        "/etc/ssl/certs/ca-certificates.crt"))
-                                        .orThrow());
+                .forEach(node ->
+                        node.sh(
+                                        overlay.formatted(
+                                                certificate,
+                                                "cas",
+                                                "/etc/ssl/certs/ca-certificates.crt"))
+                                .orThrow());
         add(node1, CREDENTIALS, arguments).orThrow();
         awaitStatus(node2, LOCKS + ", working");
     }

@@ -199,42 +199,40 @@ class ClusterDaysTest {
 
     @Test
     void empty_machine_replaces_a_node() {
-        underLoad(
-                () -> {
-                    node2.host().powerOff();
-                    mirror.getFirst().becomes("ALONE Ready");
-                    node2.replace();
-                    String next = type(joinCommand(node2));
-                    next.lines().filter(line -> line.startsWith("    ")).forEach(this::type);
-                    mirror.getLast().becomes("SECOND Ready");
-                    node2.becomes("UP Ready");
-                    assertUninterrupted(node1, node3);
-                });
+        underLoad(() -> {
+            node2.host().powerOff();
+            mirror.getFirst().becomes("ALONE Ready");
+            node2.replace();
+            String next = type(joinCommand(node2));
+            next.lines().filter(line -> line.startsWith("    ")).forEach(this::type);
+            mirror.getLast().becomes("SECOND Ready");
+            node2.becomes("UP Ready");
+            assertUninterrupted(node1, node3);
+        });
         mirror.getFirst().becomes("PRIM Ready");
     }
 
     @Test
     void node_is_removed_and_added_again() {
-        underLoad(
-                () -> {
-                    type("sed -i /node3/d " + XML);
-                    Outcome refused = attempt("safekit -H '*' -G");
-                    assertThat(refused.exit()).isEqualTo(1);
-                    assertThat(refused.err())
-                            .contains(
-                                    "node3: Error: it would stop farm",
-                                    "safekit -H NODES -G --stop-modules",
-                                    "nothing is changed");
-                    node3.neverLogged(ANY_STATE);
-                    assertThat(type("safekit -H '*' -G --stop-modules"))
-                            .contains("node3 has left the cluster");
-                    node3.becomes("STOP NotReady");
-                    assertFewCommands();
-                    String next = type(joinCommand(node3));
-                    next.lines().filter(line -> line.startsWith("    ")).forEach(this::type);
-                    node3.becomes("UP Ready");
-                    assertUninterrupted(node1, node2);
-                });
+        underLoad(() -> {
+            type("sed -i /node3/d " + XML);
+            Outcome refused = attempt("safekit -H '*' -G");
+            assertThat(refused.exit()).isEqualTo(1);
+            assertThat(refused.err())
+                    .contains(
+                            "node3: Error: it would stop farm",
+                            "safekit -H NODES -G --stop-modules",
+                            "nothing is changed");
+            node3.neverLogged(ANY_STATE);
+            assertThat(type("safekit -H '*' -G --stop-modules"))
+                    .contains("node3 has left the cluster");
+            node3.becomes("STOP NotReady");
+            assertFewCommands();
+            String next = type(joinCommand(node3));
+            next.lines().filter(line -> line.startsWith("    ")).forEach(this::type);
+            node3.becomes("UP Ready");
+            assertUninterrupted(node1, node2);
+        });
     }
 
     @Test
@@ -244,14 +242,13 @@ class ClusterDaysTest {
                     "s/\"node2\"/\"db\"/; s/\"node3\"/\"web\"/",
                     "s/\"db\"/\"node2\"/; s/\"web\"/\"node3\"/"
                 }) {
-            underLoad(
-                    () -> {
-                        type("sed -i '%s' %s".formatted(names, XML));
-                        type("safekit -H '*' -G");
-                        all().forEach(node -> node.loggedVerbosely(LiveClusterTest.IN_USE));
-                        assertUninterrupted(node1, node2, node3);
-                        mirror.getLast().neverLogged(ANY_STATE);
-                    });
+            underLoad(() -> {
+                type("sed -i '%s' %s".formatted(names, XML));
+                type("safekit -H '*' -G");
+                all().forEach(node -> node.loggedVerbosely(LiveClusterTest.IN_USE));
+                assertUninterrupted(node1, node2, node3);
+                mirror.getLast().neverLogged(ANY_STATE);
+            });
         }
     }
 
@@ -265,34 +262,30 @@ class ClusterDaysTest {
         for (boolean moved : new boolean[] {true, false}) {
             String second = nodeAddress(node2, moved);
             String third = nodeAddress(node3, moved);
-            underLoad(
-                    () -> {
-                        // node3 comes back with its new address only. node2 has both for a while.
-                        node3.host().powerOff();
-                        node3.host().powerOn();
-                        readdress(node3, nodeAddress(node3, false), third);
-                        node3.boot();
-                        node2.sh("ip addr add %s/24 dev eth0".formatted(second)).orThrow();
-                        type(
-                                "sed -i 's/\"%s\"/\"%s\"/; s/\"%s\"/\"%s\"/' %s"
-                                        .formatted(
-                                                nodeAddress(node2, !moved),
-                                                second,
-                                                nodeAddress(node3, !moved),
-                                                third,
-                                                XML));
-                        type("safekit -H '*' -G");
-                        mirror.getLast()
-                                .loggedVerbosely(LiveClusterTest.IN_USE)
-                                .becomes("SECOND Ready");
-                        // systemd's default: keep the other addresses when the first is removed.
-                        node2.sh("echo 1 >/proc/sys/net/ipv4/conf/all/promote_secondaries")
-                                .orThrow();
-                        node2.sh("ip addr del %s/24 dev eth0".formatted(nodeAddress(node2, !moved)))
-                                .orThrow();
-                        node3.becomes("UP Ready");
-                        assertUninterrupted(node1, node2);
-                    });
+            underLoad(() -> {
+                // node3 comes back with its new address only. node2 has both for a while.
+                node3.host().powerOff();
+                node3.host().powerOn();
+                readdress(node3, nodeAddress(node3, false), third);
+                node3.boot();
+                node2.sh("ip addr add %s/24 dev eth0".formatted(second)).orThrow();
+                type(
+                        "sed -i 's/\"%s\"/\"%s\"/; s/\"%s\"/\"%s\"/' %s"
+                                .formatted(
+                                        nodeAddress(node2, !moved),
+                                        second,
+                                        nodeAddress(node3, !moved),
+                                        third,
+                                        XML));
+                type("safekit -H '*' -G");
+                mirror.getLast().loggedVerbosely(LiveClusterTest.IN_USE).becomes("SECOND Ready");
+                // systemd's default: keep the other addresses when the first is removed.
+                node2.sh("echo 1 >/proc/sys/net/ipv4/conf/all/promote_secondaries").orThrow();
+                node2.sh("ip addr del %s/24 dev eth0".formatted(nodeAddress(node2, !moved)))
+                        .orThrow();
+                node3.becomes("UP Ready");
+                assertUninterrupted(node1, node2);
+            });
         }
     }
 

@@ -19,12 +19,9 @@ class ContainerTest extends OnTwoNodes {
     @BeforeAll
     void systemFilesAreReadOnly() {
         pair.nodes()
-                .forEach(
-                        node ->
-                                node.sh(
-                                                "umount %s; mount -o remount,bind,ro /sys"
-                                                        .formatted(CONTROL))
-                                        .orThrow());
+                .forEach(node ->
+                        node.sh("umount %s; mount -o remount,bind,ro /sys".formatted(CONTROL))
+                                .orThrow());
     }
 
     @Test

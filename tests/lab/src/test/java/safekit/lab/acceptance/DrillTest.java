@@ -82,9 +82,8 @@ class DrillTest extends OnTwoNodes {
     void a_sound_module_passes_and_loses_no_commit() {
         assertThat(node1.safekit("status").out()).doesNotContain("drill");
         try (var promises =
-                new Promises(
-                        number ->
-                                sql("insert into promises values (" + number + ")").succeeded())) {
+                new Promises(number ->
+                        sql("insert into promises values (" + number + ")").succeeded())) {
             promises.begin();
             promises.awaitProgress(PROGRESS);
             String out =

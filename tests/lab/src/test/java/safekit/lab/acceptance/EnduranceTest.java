@@ -70,15 +70,14 @@ class EnduranceTest extends OnTwoNodes {
             assertThat(pair.verify(client).lost()).isEmpty();
             System.out.println(switchovers + " switchovers, " + client.count() + " writes");
         }
-        samples.forEach(
-                (name, series) -> {
-                    levelsOff(name + " heap", series, Footprint::heap, 2 << 20);
-                    levelsOff(name + " resident memory", series, Footprint::resident, 16 << 20);
-                    levelsOff(name + " descriptors", series, Footprint::open, 8);
-                    levelsOff(name + " threads", series, Footprint::threads, 8);
-                    // The logs grow until they reach their retention limits.
-                    levelsOff(name + " SAFEVAR", series, Footprint::logs, 8 << 20);
-                });
+        samples.forEach((name, series) -> {
+            levelsOff(name + " heap", series, Footprint::heap, 2 << 20);
+            levelsOff(name + " resident memory", series, Footprint::resident, 16 << 20);
+            levelsOff(name + " descriptors", series, Footprint::open, 8);
+            levelsOff(name + " threads", series, Footprint::threads, 8);
+            // The logs grow until they reach their retention limits.
+            levelsOff(name + " SAFEVAR", series, Footprint::logs, 8 << 20);
+        });
     }
 
     private void switchOver() {

@@ -116,33 +116,31 @@ class FarmExamplesTest extends OnServers {
 
     /** The nodes that answer the connections of one client. */
     private Set<String> connections(int port) {
-        return fromClient(
-                names -> {
-                    for (int i = 0; i < REQUESTS; i++) {
-                        try (var socket = new Socket()) {
-                            socket.setSoTimeout(TIMEOUT_MILLIS);
-                            socket.connect(at(port), TIMEOUT_MILLIS);
-                            names.add(new String(socket.getInputStream().readAllBytes(), UTF_8));
-                        }
-                    }
-                });
+        return fromClient(names -> {
+            for (int i = 0; i < REQUESTS; i++) {
+                try (var socket = new Socket()) {
+                    socket.setSoTimeout(TIMEOUT_MILLIS);
+                    socket.connect(at(port), TIMEOUT_MILLIS);
+                    names.add(new String(socket.getInputStream().readAllBytes(), UTF_8));
+                }
+            }
+        });
     }
 
     /** The nodes that answer the datagrams that one client sends from one port. */
     private Set<String> datagrams(int port) {
-        return fromClient(
-                names -> {
-                    try (var socket = new DatagramSocket()) {
-                        socket.setSoTimeout(TIMEOUT_MILLIS);
-                        socket.connect(at(port));
-                        for (int i = 0; i < REQUESTS; i++) {
-                            socket.send(new DatagramPacket(new byte[1], 1));
-                            var answer = new DatagramPacket(new byte[10], 10);
-                            socket.receive(answer);
-                            names.add(new String(answer.getData(), 0, answer.getLength(), UTF_8));
-                        }
-                    }
-                });
+        return fromClient(names -> {
+            try (var socket = new DatagramSocket()) {
+                socket.setSoTimeout(TIMEOUT_MILLIS);
+                socket.connect(at(port));
+                for (int i = 0; i < REQUESTS; i++) {
+                    socket.send(new DatagramPacket(new byte[1], 1));
+                    var answer = new DatagramPacket(new byte[10], 10);
+                    socket.receive(answer);
+                    names.add(new String(answer.getData(), 0, answer.getLength(), UTF_8));
+                }
+            }
+        });
     }
 
     private interface Probe {
@@ -153,12 +151,11 @@ class FarmExamplesTest extends OnServers {
         return servers.lab()
                 .client()
                 .network()
-                .call(
-                        () -> {
-                            var names = new TreeSet<String>();
-                            probe.addTo(names);
-                            return names;
-                        });
+                .call(() -> {
+                    var names = new TreeSet<String>();
+                    probe.addTo(names);
+                    return names;
+                });
     }
 
     @Test

@@ -126,11 +126,8 @@ class HealthcheckTest extends OnTwoNodes {
         Pattern.compile("\"node\":\"(\\w+)\",\"command\":\"([^\"]*)\"")
                 .matcher(node1.safekit("status", "-o", "json").out())
                 .results()
-                .forEach(
-                        step ->
-                                paste(
-                                        step.group(1).equals("node1") ? node1 : node2,
-                                        step.group(2)));
+                .forEach(step ->
+                        paste(step.group(1).equals("node1") ? node1 : node2, step.group(2)));
         pair.converges();
         statusSays(node1, WELL);
         node2.sh("test -e " + node2.replicated() + "/unreplicated").orThrow();

@@ -34,18 +34,17 @@ final class Hostile {
      * flipped.
      */
     void datagrams(InetSocketAddress target, List<byte[]> genuine, int rounds) {
-        network.call(
-                () -> {
-                    try (var socket = new DatagramSocket()) {
-                        for (int i = 0; i < rounds; i++) {
-                            send(socket, target, bytes(random.nextInt(LARGEST)));
-                            for (byte[] each : damaged(any(genuine))) {
-                                send(socket, target, each);
-                            }
-                        }
+        network.call(() -> {
+            try (var socket = new DatagramSocket()) {
+                for (int i = 0; i < rounds; i++) {
+                    send(socket, target, bytes(random.nextInt(LARGEST)));
+                    for (byte[] each : damaged(any(genuine))) {
+                        send(socket, target, each);
                     }
-                    return true;
-                });
+                }
+            }
+            return true;
+        });
     }
 
     /** Opens connections that send the same; it does not matter what becomes of them. */
@@ -78,34 +77,32 @@ final class Hostile {
 
     /** Opens connections that say nothing; the caller closes them. */
     List<Socket> silent(InetSocketAddress target, int count) {
-        return network.call(
-                () -> {
-                    var open = new ArrayList<Socket>();
-                    for (int i = 0; i < count; i++) {
-                        var socket = new Socket();
-                        open.add(socket);
-                        socket.connect(target, CONNECT_MILLIS);
-                    }
-                    return open;
-                });
+        return network.call(() -> {
+            var open = new ArrayList<Socket>();
+            for (int i = 0; i < count; i++) {
+                var socket = new Socket();
+                open.add(socket);
+                socket.connect(target, CONNECT_MILLIS);
+            }
+            return open;
+        });
     }
 
     private void say(InetSocketAddress target, byte[] bytes, boolean listens) {
-        network.call(
-                () -> {
-                    try (var socket = new Socket()) {
-                        socket.connect(target, CONNECT_MILLIS);
-                        socket.getOutputStream().write(bytes);
-                        if (listens) {
-                            socket.shutdownOutput();
-                            socket.setSoTimeout(CONNECT_MILLIS);
-                            socket.getInputStream().readAllBytes();
-                        }
-                    } catch (IOException refused) {
-                        return false;
-                    }
-                    return true;
-                });
+        network.call(() -> {
+            try (var socket = new Socket()) {
+                socket.connect(target, CONNECT_MILLIS);
+                socket.getOutputStream().write(bytes);
+                if (listens) {
+                    socket.shutdownOutput();
+                    socket.setSoTimeout(CONNECT_MILLIS);
+                    socket.getInputStream().readAllBytes();
+                }
+            } catch (IOException refused) {
+                return false;
+            }
+            return true;
+        });
     }
 
     private static void send(DatagramSocket socket, InetSocketAddress target, byte[] bytes)

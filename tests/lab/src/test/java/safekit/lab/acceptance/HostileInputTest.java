@@ -56,18 +56,17 @@ class HostileInputTest extends OnTwoNodes {
 
     @Test
     void datagrams_on_heartbeats_and_cluster_change_only_a_counter() {
-        nothingHappensDuring(
-                () -> {
-                    for (Node node : pair.nodes()) {
-                        for (NetworkNamespace from : attackers(node)) {
-                            for (Lan lan : reachable(from)) {
-                                var hostile = new Hostile(from, SEED);
-                                hostile.datagrams(at(node, lan, HEARTBEAT), beats, 150);
-                                hostile.datagrams(at(node, lan, CLUSTER), memberships, 50);
-                            }
-                        }
+        nothingHappensDuring(() -> {
+            for (Node node : pair.nodes()) {
+                for (NetworkNamespace from : attackers(node)) {
+                    for (Lan lan : reachable(from)) {
+                        var hostile = new Hostile(from, SEED);
+                        hostile.datagrams(at(node, lan, HEARTBEAT), beats, 150);
+                        hostile.datagrams(at(node, lan, CLUSTER), memberships, 50);
                     }
-                });
+                }
+            }
+        });
         for (Node node : pair.nodes()) {
             counted(node, "heart.refused");
             assertThat(node.safekit("state", "-v").out())
@@ -77,19 +76,18 @@ class HostileInputTest extends OnTwoNodes {
 
     @Test
     void connections_to_the_replication_port_change_only_a_counter() {
-        nothingHappensDuring(
-                () -> {
-                    for (Node node : pair.nodes()) {
-                        var hostile = new Hostile(peer(node).host().network(), SEED);
-                        InetSocketAddress target = at(node, flow(), STREAM);
-                        hostile.connections(target, streams, 100);
-                        hostile.longFrames(target, streams);
-                        hostile.quickConnections(target, 1500);
-                        List<Socket> silent = hostile.silent(target, SILENT);
-                        hostile.connections(target, streams, 20);
-                        silent.forEach(HostileInputTest::close);
-                    }
-                });
+        nothingHappensDuring(() -> {
+            for (Node node : pair.nodes()) {
+                var hostile = new Hostile(peer(node).host().network(), SEED);
+                InetSocketAddress target = at(node, flow(), STREAM);
+                hostile.connections(target, streams, 100);
+                hostile.longFrames(target, streams);
+                hostile.quickConnections(target, 1500);
+                List<Socket> silent = hostile.silent(target, SILENT);
+                hostile.connections(target, streams, 20);
+                silent.forEach(HostileInputTest::close);
+            }
+        });
         pair.nodes().forEach(node -> counted(node, "rfs.refused"));
     }
 

@@ -133,12 +133,9 @@ final class Hypervisor implements AutoCloseable {
         }
         return lab.hosts().stream()
                 .filter(host -> !request.contains("?") || request.endsWith("=" + host.name()))
-                .map(
-                        host ->
-                                "{\"vm\":\"%1$s\",\"name\":\"%1$s\",\"power_state\":\"%2$s\"}"
-                                        .formatted(
-                                                host.name(),
-                                                host.isOn() ? "POWERED_ON" : "POWERED_OFF"))
+                .map(host ->
+                        "{\"vm\":\"%1$s\",\"name\":\"%1$s\",\"power_state\":\"%2$s\"}"
+                                .formatted(host.name(), host.isOn() ? "POWERED_ON" : "POWERED_OFF"))
                 .collect(Collectors.joining(",", "{\"value\":[", "]}"));
     }
 

@@ -85,7 +85,8 @@ class ImageBackupTest extends WithBackups {
                 rm -rf old replicated/tree replicated/links; mkdir replicated/tree replicated/links
                 echo saved >'replicated/tree/a [b]'; chown 7:8 replicated/tree/*
                 ln -s $PWD/replicated/tree replicated/links/inside; ln -s /etc/passwd replicated/links/outside
-                sync replicated/tree/* replicated/tree replicated/links""");
+                sync replicated/tree/* replicated/tree replicated/links\
+                """);
         backUp();
         String data = node1.replicated().toString();
 

@@ -107,27 +107,23 @@ class InterruptedDeliveryTest extends OnTwoNodes {
 
     private static Stream<Interruption> interruptions() {
         return Stream.of("config", "postconfig")
-                .flatMap(
-                        script ->
-                                Stream.of(
-                                        new Interruption(
-                                                "the giver goes off",
-                                                script,
-                                                test -> test.node2.host().powerOff()),
-                                        new Interruption(
-                                                "the other one goes off",
-                                                script,
-                                                test -> test.node1.host().powerOff()),
-                                        new Interruption(
-                                                "the network is cut",
-                                                script,
-                                                test ->
-                                                        test.pair
-                                                                .lab()
-                                                                .cut(
-                                                                        Cut.between(
-                                                                                "node1",
-                                                                                "node2")))));
+                .flatMap(script ->
+                        Stream.of(
+                                new Interruption(
+                                        "the giver goes off",
+                                        script,
+                                        test -> test.node2.host().powerOff()),
+                                new Interruption(
+                                        "the other one goes off",
+                                        script,
+                                        test -> test.node1.host().powerOff()),
+                                new Interruption(
+                                        "the network is cut",
+                                        script,
+                                        test ->
+                                                test.pair
+                                                        .lab()
+                                                        .cut(Cut.between("node1", "node2")))));
     }
 
     /**

@@ -121,10 +121,8 @@ class InterruptedDrillTest extends OnTwoNodes {
             Drills.leavesNothing(node1, node2);
         } finally {
             pair.nodes()
-                    .forEach(
-                            node ->
-                                    Drills.reconfigure(
-                                            node, "s|action=\"stop\"|action=\"restart\"|"));
+                    .forEach(node ->
+                            Drills.reconfigure(node, "s|action=\"stop\"|action=\"restart\"|"));
         }
     }
 

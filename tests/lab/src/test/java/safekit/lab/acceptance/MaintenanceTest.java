@@ -38,13 +38,13 @@ class MaintenanceTest extends OnServers {
         node1.sh("echo old >%s/file".formatted(data)).orThrow();
         servers.configure(
                 """
-            <safe><service mode="mirror" boot="on" defaultprim="node1">
-             %s<heartbeat name="default"/></heart>
-             <rfs><replicated dir="%s"/></rfs>
-             <errd polltimer="1s"><proc name="myapp" action="restart" class="prim"/></errd>
-             <user/>
-            </service></safe>
-            """
+                <safe><service mode="mirror" boot="on" defaultprim="node1">
+                 %s<heartbeat name="default"/></heart>
+                 <rfs><replicated dir="%s"/></rfs>
+                 <errd polltimer="1s"><proc name="myapp" action="restart" class="prim"/></errd>
+                 <user/>
+                </service></safe>
+                """
                         .formatted(SOON, data),
                 Map.of(
                         "start_prim",

@@ -46,11 +46,9 @@ class ManyServersTest extends OnServers {
                 .cut(
                         some.stream()
                                 .flatMap(one -> others.stream().map(two -> List.of(one, two)))
-                                .flatMap(
-                                        two ->
-                                                Cut.between(
-                                                        two.getFirst().name(), two.getLast().name())
-                                                        .stream())
+                                .flatMap(two ->
+                                        Cut.between(two.getFirst().name(), two.getLast().name())
+                                                .stream())
                                 .toList());
         share(some);
         share(others);

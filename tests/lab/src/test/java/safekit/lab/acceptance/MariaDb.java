@@ -57,10 +57,8 @@ final class MariaDb implements Database, AutoCloseable {
 
     private final Pair pair;
     private final Promises promises =
-            new Promises(
-                    number ->
-                            query(ATTEMPT, "insert into promises values (" + number + ")")
-                                    .succeeded());
+            new Promises(number ->
+                    query(ATTEMPT, "insert into promises values (" + number + ")").succeeded());
 
     MariaDb(Pair pair) {
         this.pair = pair;

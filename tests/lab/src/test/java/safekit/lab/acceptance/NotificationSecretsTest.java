@@ -81,10 +81,9 @@ class NotificationSecretsTest {
                     () ->
                             notification(node1, "status")
                                             .lines()
-                                            .filter(
-                                                    line ->
-                                                            line.matches(
-                                                                    "  node[12]: (nothing sent|last delivery).*"))
+                                            .filter(line ->
+                                                    line.matches(
+                                                            "  node[12]: (nothing sent|last delivery).*"))
                                             .count()
                                     == 6);
             for (Node node : List.of(node1, node2)) {

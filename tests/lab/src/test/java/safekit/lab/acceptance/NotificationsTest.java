@@ -265,7 +265,8 @@ class NotificationsTest extends OnTwoNodes {
                 printf 'robot\\n%s\\n' | safekit/private/bin/smtpcfg credentials set
                 mkdir safekit/private/plugin/site && : >plugin.out && chmod 666 plugin.out
                 printf '#!/bin/sh\\n{ id -un; cat; } >>%%s\\n' $PWD/plugin.out >safekit/private/plugin/site/save
-                chmod -R a+rx safekit/private/plugin/site"""
+                chmod -R a+rx safekit/private/plugin/site\
+                """
                         .formatted(receivers.address(), file, Receivers.PASSWORD));
 
         assertThat(sh(node1, "safekit/private/bin/safenotif -testemail"))

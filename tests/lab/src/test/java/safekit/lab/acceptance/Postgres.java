@@ -55,14 +55,13 @@ final class Postgres implements Database, AutoCloseable {
               (select sum(abalance) accounts from pgbench_accounts) a,
               (select sum(tbalance) tellers from pgbench_tellers) t,
               (select sum(bbalance) branches from pgbench_branches) b,
-              (select coalesce(sum(delta), 0) history from pgbench_history) h""";
+              (select coalesce(sum(delta), 0) history from pgbench_history) h\
+            """;
 
     private final Pair pair;
     private final Promises promises =
-            new Promises(
-                    number ->
-                            query(ATTEMPT, "insert into promises values (" + number + ")")
-                                    .succeeded());
+            new Promises(number ->
+                    query(ATTEMPT, "insert into promises values (" + number + ")").succeeded());
     private final AtomicLong acknowledged = new AtomicLong();
     private final List<String> unreported = new CopyOnWriteArrayList<>();
     private final Thread load = new Thread(this::load, "pgbench");

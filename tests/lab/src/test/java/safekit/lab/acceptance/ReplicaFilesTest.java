@@ -22,7 +22,8 @@ class ReplicaFilesTest {
             """
             mkdir plain
             sed -i -e 's|</user>|<var name="SELF_CONTAINED" value="yes"/>&|' \\
-                -e "s|</rfs>|<replicated dir=\\"$PWD/plain\\"/>&|" safekit/modules/notes/conf/userconfig.xml""";
+                -e "s|</rfs>|<replicated dir=\\"$PWD/plain\\"/>&|" safekit/modules/notes/conf/userconfig.xml\
+            """;
 
     private static final String WRITE =
             """
@@ -35,7 +36,8 @@ class ReplicaFilesTest {
             ln -s ../../../../../../../../etc/hosts etc/climbing
             ln -s /etc/passwd etc/outside
             ln -s loop etc/loop
-            sync etc/hosts srv/site/large etc""";
+            sync etc/hosts srv/site/large etc\
+            """;
 
     private static Outcome restore(Node node, String options) {
         return node.sh("rm -rf old; safekit/safekit replica restore -m notes --to old " + options);
@@ -124,7 +126,8 @@ class ReplicaFilesTest {
                         set -e; disk=$PWD; mkdir scratch; mkfifo pipe; exec 4<>pipe
                         env -C scratch $disk/safekit/private/bin/image-files archive $disk/old $disk/replicated \\
                             /srv $disk/replicated/root /srv >pipe 2>&1 &
-                        head -c 1 <&4; %s; kill -KILL $!"""
+                        head -c 1 <&4; %s; kill -KILL $!\
+                        """
                                 .formatted(loops))
                 .orThrow();
         Await.until("the loop device is free", PATIENCE, () -> !node.sh(loops).succeeded());

@@ -134,11 +134,9 @@ final class ReplicaLoad {
                     DEADLINE,
                     () ->
                             acknowledged()
-                                    .anyMatch(
-                                            each ->
-                                                    each.time.isAfter(since)
-                                                            && each.commit.writer.startsWith(
-                                                                    kind)));
+                                    .anyMatch(each ->
+                                            each.time.isAfter(since)
+                                                    && each.commit.writer.startsWith(kind)));
         }
     }
 

@@ -92,11 +92,10 @@ class ReplicaSafetyTest extends WithReplica {
 
     @Test
     void a_pair_that_returns_before_the_link_waits() {
-        rebootThePair(
-                () -> {
-                    command(replica, "promote");
-                    cutOffTheReplica();
-                });
+        rebootThePair(() -> {
+            command(replica, "promote");
+            cutOffTheReplica();
+        });
         pair.nodes().forEach(node -> awaitProblem(node, "WAITING_FOR_REPLICA"));
         pair.lab().heal();
         awaitProblem(node1, "REPLICA_PROMOTED");
@@ -163,10 +162,11 @@ class ReplicaSafetyTest extends WithReplica {
         sh(
                 replica,
                 """
-            store=var-replicas/notes.btrfs
-            for offset in $(grep -abo a-rare-mark $store | cut -d : -f 1); do
-                printf damage | dd of=$store bs=1 seek=$offset conv=notrunc,fsync
-            done""");
+                store=var-replicas/notes.btrfs
+                for offset in $(grep -abo a-rare-mark $store | cut -d : -f 1); do
+                    printf damage | dd of=$store bs=1 seek=$offset conv=notrunc,fsync
+                done\
+                """);
 
         command(node1, "scrub");
         awaitProblem(node1, "REPLICA_DAMAGED");

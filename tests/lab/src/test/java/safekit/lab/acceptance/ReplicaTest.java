@@ -43,10 +43,8 @@ class ReplicaTest extends WithReplica {
         }
         pair.converges();
         pair.nodes()
-                .forEach(
-                        node ->
-                                assertThat(node.sh("ls var/modules/notes/quarantine").out())
-                                        .isEmpty());
+                .forEach(node ->
+                        assertThat(node.sh("ls var/modules/notes/quarantine").out()).isEmpty());
     }
 
     @Test

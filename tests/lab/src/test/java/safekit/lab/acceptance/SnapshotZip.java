@@ -87,10 +87,8 @@ record SnapshotZip(SortedMap<String, String> files) {
             spellings.add(Base64.getUrlEncoder().encodeToString(aligned));
         }
         return files.entrySet().stream()
-                .filter(
-                        file ->
-                                spellings.stream()
-                                        .anyMatch((file.getKey() + file.getValue())::contains))
+                .filter(file ->
+                        spellings.stream().anyMatch((file.getKey() + file.getValue())::contains))
                 .map(file -> file.getKey())
                 .toList();
     }

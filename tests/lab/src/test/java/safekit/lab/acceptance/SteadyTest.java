@@ -102,10 +102,9 @@ class SteadyTest extends OnTwoNodes {
     private List<Footprint> footprints(String when) {
         List<Footprint> all =
                 pair.nodes().stream()
-                        .flatMap(
-                                node ->
-                                        List.of(node.daemonProcess(), node.moduleProcess()).stream()
-                                                .map(pid -> Footprint.of(node, pid)))
+                        .flatMap(node ->
+                                List.of(node.daemonProcess(), node.moduleProcess()).stream()
+                                        .map(pid -> Footprint.of(node, pid)))
                         .toList();
         System.out.println(when);
         all.forEach(System.out::println);

@@ -66,65 +66,59 @@ class TwoTreesTest {
     @Test
     @Order(2)
     void a_killed_module_is_cleaned_up_and_the_other_does_not_notice() {
-        otherIsUntouchedBy(
-                () -> {
-                    long killed = one.process("node.module.Main");
-                    host.kill(killed);
-                    Await.until("it serves again", AGAIN, () -> servesWithout(killed));
-                });
+        otherIsUntouchedBy(() -> {
+            long killed = one.process("node.module.Main");
+            host.kill(killed);
+            Await.until("it serves again", AGAIN, () -> servesWithout(killed));
+        });
     }
 
     @Test
     @Order(3)
     void a_hung_module_is_killed_and_the_other_does_not_notice() {
-        otherIsUntouchedBy(
-                () -> {
-                    long hung = one.process("node.module.Main");
-                    host.hang(hung);
-                    Await.until("it serves again", AGAIN, () -> servesWithout(hung));
-                });
+        otherIsUntouchedBy(() -> {
+            long hung = one.process("node.module.Main");
+            host.hang(hung);
+            Await.until("it serves again", AGAIN, () -> servesWithout(hung));
+        });
     }
 
     @Test
     @Order(4)
     void a_killed_safeadmin_adopts_its_own_module() {
-        otherIsUntouchedBy(
-                () -> {
-                    long module = one.process("node.module.Main");
-                    long daemon = one.process("node.admin.Main");
-                    host.kill(daemon);
-                    Await.until("it is gone", AGAIN, () -> !host.processes().containsKey(daemon));
-                    one.boot();
-                    assertThat(one.process("node.module.Main")).isEqualTo(module);
-                    assertThat(one.state()).isEqualTo("ALONE Ready");
-                });
+        otherIsUntouchedBy(() -> {
+            long module = one.process("node.module.Main");
+            long daemon = one.process("node.admin.Main");
+            host.kill(daemon);
+            Await.until("it is gone", AGAIN, () -> !host.processes().containsKey(daemon));
+            one.boot();
+            assertThat(one.process("node.module.Main")).isEqualTo(module);
+            assertThat(one.state()).isEqualTo("ALONE Ready");
+        });
     }
 
     @Test
     @Order(5)
     void a_stop_and_a_start_concern_one_tree() {
-        otherIsUntouchedBy(
-                () -> {
-                    one.order("stop").becomes("STOP NotReady");
-                    assertThat(one.hasAddress()).isFalse();
-                    one.order("start").becomes("ALONE Ready");
-                    one.order("forcestop").becomes("STOP NotReady");
-                });
+        otherIsUntouchedBy(() -> {
+            one.order("stop").becomes("STOP NotReady");
+            assertThat(one.hasAddress()).isFalse();
+            one.order("start").becomes("ALONE Ready");
+            one.order("forcestop").becomes("STOP NotReady");
+        });
     }
 
     @Test
     @Order(6)
     void an_uninstalled_tree_is_gone_and_the_other_serves() {
-        otherIsUntouchedBy(
-                () -> {
-                    one.order("module", "uninstall");
-                    one.sh("kill -TERM " + one.process("node.admin.Main")).orThrow();
-                    Await.until("safeadmin ends", AGAIN, () -> one.processes().isEmpty());
-                    assertThat(one.mounts()).isEmpty();
-                    one.sh("rm -r " + one.root() + "/safekit " + one.root() + "/var").orThrow();
-                    assertThat(one.sh("cat " + one.replicated() + "/only").out())
-                            .isEqualTo("one\n");
-                });
+        otherIsUntouchedBy(() -> {
+            one.order("module", "uninstall");
+            one.sh("kill -TERM " + one.process("node.admin.Main")).orThrow();
+            Await.until("safeadmin ends", AGAIN, () -> one.processes().isEmpty());
+            assertThat(one.mounts()).isEmpty();
+            one.sh("rm -r " + one.root() + "/safekit " + one.root() + "/var").orThrow();
+            assertThat(one.sh("cat " + one.replicated() + "/only").out()).isEqualTo("one\n");
+        });
     }
 
     private void otherIsUntouchedBy(Runnable act) {

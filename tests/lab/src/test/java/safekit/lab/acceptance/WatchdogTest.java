@@ -99,10 +99,10 @@ class WatchdogTest extends OnTwoNodes {
         for (Node node : pair.nodes()) {
             String edit =
                     """
-                cd %s/modules/notes
-                sed -i -e '/<watchdog/d' -e '/<\\/heart>/i %s' conf/userconfig.xml
-                sed -i -e '/stop-fails/d' -e '1a [ ! -e /run/stop-fails ] || exit 1' bin/stop_prim*
-                """
+                    cd %s/modules/notes
+                    sed -i -e '/<watchdog/d' -e '/<\\/heart>/i %s' conf/userconfig.xml
+                    sed -i -e '/stop-fails/d' -e '1a [ ! -e /run/stop-fails ] || exit 1' bin/stop_prim*
+                    """
                             .formatted(node.safe(), element);
             node.sh(edit).orThrow();
             node.order("config");

@@ -127,14 +127,13 @@ record WebClient(
 
     /** Whether a connection is accepted and the login page is served. */
     boolean isServed() {
-        return network.call(
-                () -> {
-                    try {
-                        return exchange("GET", "/login", JSON, new byte[0]).status() == 200;
-                    } catch (IOException _) {
-                        return false;
-                    }
-                });
+        return network.call(() -> {
+            try {
+                return exchange("GET", "/login", JSON, new byte[0]).status() == 200;
+            } catch (IOException _) {
+                return false;
+            }
+        });
     }
 
     private Response exchange(String method, String path, String type, byte[] body)

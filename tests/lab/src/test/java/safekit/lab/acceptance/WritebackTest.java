@@ -48,18 +48,18 @@ class WritebackTest extends OnTwoNodes {
                     .order("module", "install", "-M", "1", "postgresql.safe");
             node.sh(
                             """
-        install -d -o postgres -m 700 volume/pg
-        sed -i "s|10.1.0.126|%s|; s|/srv/postgresql|$PWD/volume/pg|" safekit/modules/%s/conf/userconfig.xml
-        """
+                            install -d -o postgres -m 700 volume/pg
+                            sed -i "s|10.1.0.126|%s|; s|/srv/postgresql|$PWD/volume/pg|" safekit/modules/%s/conf/userconfig.xml
+                            """
                                     .formatted(pair.virtualAddress(), node.module()))
                     .orThrow();
             node.order("config");
         }
         node1.sh(
                         """
-        runuser -u postgres -- $(ls -dv /usr/lib/postgresql/*/bin | tail -n 1)/initdb -kN volume/pg
-        echo 'host all all samenet trust' >>volume/pg/pg_hba.conf
-        """)
+                        runuser -u postgres -- $(ls -dv /usr/lib/postgresql/*/bin | tail -n 1)/initdb -kN volume/pg
+                        echo 'host all all samenet trust' >>volume/pg/pg_hba.conf
+                        """)
                 .orThrow();
         pair.paired();
     }
@@ -87,10 +87,10 @@ class WritebackTest extends OnTwoNodes {
     private static void fill(Node node, int left) {
         node.sh(
                         """
-        set -e
-        fallocate -l $(($(stat -fc '%%a * %%S' volume) - (%d << 20))) volume/fill
-        [ %1$d != 0 ] || ! dd if=/dev/zero bs=64k >>volume/fill
-        """
+                        set -e
+                        fallocate -l $(($(stat -fc '%%a * %%S' volume) - (%d << 20))) volume/fill
+                        [ %1$d != 0 ] || ! dd if=/dev/zero bs=64k >>volume/fill
+                        """
                                 .formatted(left))
                 .orThrow();
     }
@@ -137,10 +137,9 @@ class WritebackTest extends OnTwoNodes {
                 RECOVERY,
                 () ->
                         pair.nodes().stream()
-                                .anyMatch(
-                                        node ->
-                                                !node.messages("PostgreSQL does not start<any>")
-                                                        .isEmpty()));
+                                .anyMatch(node ->
+                                        !node.messages("PostgreSQL does not start<any>")
+                                                .isEmpty()));
         freeAndVerify();
         assertThat(postgres.ask("select count(*) from early")).isEqualTo("20000");
     }

@@ -21,13 +21,12 @@ final class Traffic {
         DatagramSocket receiver = to.call(() -> new DatagramSocket(at));
         try (receiver) {
             receiver.setSoTimeout(MILLIS);
-            from.call(
-                    () -> {
-                        try (var sender = new DatagramSocket()) {
-                            sender.send(new DatagramPacket(new byte[] {1}, 1, at));
-                        }
-                        return true;
-                    });
+            from.call(() -> {
+                try (var sender = new DatagramSocket()) {
+                    sender.send(new DatagramPacket(new byte[] {1}, 1, at));
+                }
+                return true;
+            });
             receiver.receive(new DatagramPacket(new byte[9], 9));
             return true;
         } catch (SocketTimeoutException lost) {
@@ -41,15 +40,14 @@ final class Traffic {
     static boolean connects(NetworkNamespace from, NetworkNamespace to, InetSocketAddress at) {
         ServerSocket server = to.call(() -> new ServerSocket(at.getPort(), 1, at.getAddress()));
         try (server) {
-            return from.call(
-                    () -> {
-                        try (var socket = new Socket()) {
-                            socket.connect(at, MILLIS);
-                            return true;
-                        } catch (SocketTimeoutException lost) {
-                            return false;
-                        }
-                    });
+            return from.call(() -> {
+                try (var socket = new Socket()) {
+                    socket.connect(at, MILLIS);
+                    return true;
+                } catch (SocketTimeoutException lost) {
+                    return false;
+                }
+            });
         } catch (IOException failure) {
             throw new IllegalStateException(failure);
         }

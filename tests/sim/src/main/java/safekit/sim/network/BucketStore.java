@@ -114,16 +114,14 @@ public final class BucketStore {
             if (request == null) {
                 return;
             }
-            send(
-                    () -> {
-                        boolean stale =
-                                site.isLossy() && !object.history.isEmpty() && draw.oneIn(4);
-                        BucketRecord found =
-                                stale
-                                        ? object.history.get(draw.below(object.history.size()))
-                                        : object.current;
-                        return () -> apply(request, found);
-                    });
+            send(() -> {
+                boolean stale = site.isLossy() && !object.history.isEmpty() && draw.oneIn(4);
+                BucketRecord found =
+                        stale
+                                ? object.history.get(draw.below(object.history.size()))
+                                : object.current;
+                return () -> apply(request, found);
+            });
         }
 
         private void apply(LockRequest request, @Nullable BucketRecord found) {

@@ -222,11 +222,10 @@ public final class RecoverySimulation {
     private boolean allIsWell() {
         return (mode == Mode.MIRROR ? List.of(nodes.get(primary)) : nodes)
                 .stream()
-                        .allMatch(
-                                node ->
-                                        node.hasTraffic()
-                                                && node.services.stream()
-                                                        .allMatch(each -> each.probe().isEmpty()));
+                        .allMatch(node ->
+                                node.hasTraffic()
+                                        && node.services.stream()
+                                                .allMatch(each -> each.probe().isEmpty()));
     }
 
     private void disturbAnyNode() {

@@ -111,11 +111,10 @@ final class Feed {
     private Step request(long now) {
         long id = point;
         long[] expected = node.state();
-        connection.frames.add(
-                () -> {
-                    store.addPoint(id, now, expected);
-                    stored = id;
-                });
+        connection.frames.add(() -> {
+            store.addPoint(id, now, expected);
+            stored = id;
+        });
         return Step.AWAIT_STORED;
     }
 

@@ -250,14 +250,13 @@ public final class ReplicaSimulation {
         } else if (stream.resynced < Node.EXTENTS && !primary.isLocked(stream.resynced)) {
             int extent = stream.resynced++;
             long value = primary.data[extent];
-            stream.frames.add(
-                    secondary -> {
-                        if (secondary.data[extent] != value && rules.contains(Rule.RECORD_RESYNC)) {
-                            secondary.write(extent, value);
-                        }
-                        secondary.data[extent] = value;
-                        stream.isPaired = extent == Node.EXTENTS - 1;
-                    });
+            stream.frames.add(secondary -> {
+                if (secondary.data[extent] != value && rules.contains(Rule.RECORD_RESYNC)) {
+                    secondary.write(extent, value);
+                }
+                secondary.data[extent] = value;
+                stream.isPaired = extent == Node.EXTENTS - 1;
+            });
         }
     }
 }

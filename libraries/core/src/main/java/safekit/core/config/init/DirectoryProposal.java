@@ -69,12 +69,11 @@ public final class DirectoryProposal {
 
     /** An account may have chosen them, in the settings of its service. */
     private void addKnown(Map<String, Text> known) {
-        known.forEach(
-                (path, reason) -> {
-                    if (DataFiles.isReplicableForServer(path, foreignFiles) && isOneAnswer(path)) {
-                        (isInEtc(path) ? configuration : data).put(path, reason);
-                    }
-                });
+        known.forEach((path, reason) -> {
+            if (DataFiles.isReplicableForServer(path, foreignFiles) && isOneAnswer(path)) {
+                (isInEtc(path) ? configuration : data).put(path, reason);
+            }
+        });
         for (String path : known.keySet()) {
             if (data.containsKey(path) || configuration.containsKey(path) || isInside(data, path)) {
                 continue;
@@ -139,10 +138,9 @@ public final class DirectoryProposal {
     private static boolean owns(ObservedService service, String directory) {
         return !service.user().equals("root")
                 && service.paths().stream()
-                        .anyMatch(
-                                each ->
-                                        each.path().equals(directory)
-                                                && each.owner().equals(service.user()));
+                        .anyMatch(each ->
+                                each.path().equals(directory)
+                                        && each.owner().equals(service.user()));
     }
 
     private static String parent(String path) {
@@ -223,9 +221,8 @@ public final class DirectoryProposal {
     /** Whether a service has data that no directory can cover. */
     public static boolean missesData(Proposal proposal) {
         return proposal.reasons().stream()
-                .anyMatch(
-                        each ->
-                                each instanceof Text.Phrase(String key, var _)
-                                        && key.matches("init\\.data\\.(shared|refused)"));
+                .anyMatch(each ->
+                        each instanceof Text.Phrase(String key, var _)
+                                && key.matches("init\\.data\\.(shared|refused)"));
     }
 }

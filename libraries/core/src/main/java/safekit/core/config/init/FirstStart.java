@@ -19,12 +19,11 @@ public record FirstStart(String self, SequencedMap<String, DataSummary> data) {
     public List<String> table() {
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("NODE", "FILES", "BYTES", "NEWEST CHANGE"));
-        data.forEach(
-                (node, summary) -> {
-                    var row = new ArrayList<>(List.of(node));
-                    row.addAll(summary.cells());
-                    rows.add(row);
-                });
+        data.forEach((node, summary) -> {
+            var row = new ArrayList<>(List.of(node));
+            row.addAll(summary.cells());
+            rows.add(row);
+        });
         String format =
                 "%-" + width(rows, 0) + "s  %" + width(rows, 1) + "s  %" + width(rows, 2) + "s  %s";
         return rows.stream().map(row -> String.format(Locale.ROOT, format, row.toArray())).toList();
@@ -70,10 +69,9 @@ public record FirstStart(String self, SequencedMap<String, DataSummary> data) {
         String emptySource = of(source).isEmpty() ? ", which has none" : "";
         return data.keySet().stream()
                 .filter(node -> !node.equals(source) && !of(node).isEmpty())
-                .map(
-                        node ->
-                                "The files of %s will be saved in its quarantine, and replaced by those of %s%s."
-                                        .formatted(node, source, emptySource))
+                .map(node ->
+                        "The files of %s will be saved in its quarantine, and replaced by those of %s%s."
+                                .formatted(node, source, emptySource))
                 .toList();
     }
 

@@ -75,13 +75,10 @@ public final class MacroChange {
 
     public String summary() {
         return changed.entrySet().stream()
-                .map(
-                        each ->
-                                "%s changes from '%s' to '%s'."
-                                        .formatted(
-                                                each.getKey(),
-                                                current.get(each.getKey()),
-                                                each.getValue()))
+                .map(each ->
+                        "%s changes from '%s' to '%s'."
+                                .formatted(
+                                        each.getKey(), current.get(each.getKey()), each.getValue()))
                 .collect(Collectors.joining(" "));
     }
 

@@ -132,10 +132,9 @@ public final class ServiceAdvice {
         return part(service.name()).isPresent() || service.name().contains(host)
                 ? List.of()
                 : service.paths().stream()
-                        .filter(
-                                each ->
-                                        each.evidence() == ObservedService.Evidence.OPEN_FOR_WRITING
-                                                && word.matcher(each.path()).find())
+                        .filter(each ->
+                                each.evidence() == ObservedService.Evidence.OPEN_FOR_WRITING
+                                        && word.matcher(each.path()).find())
                         .limit(1)
                         .map(each -> phrase("init.data.host", each.path(), service.name()))
                         .toList();
@@ -152,14 +151,11 @@ public final class ServiceAdvice {
                                 templates.stream().flatMap(each -> each.values("DATA").stream()))
                         .toList();
         return rfs.directories().stream()
-                .filter(
-                        each ->
-                                Objects.requireNonNullElse(each.commit(), rfs.commit())
-                                        == Rfs.Commit.SYNC)
+                .filter(each ->
+                        Objects.requireNonNullElse(each.commit(), rfs.commit()) == Rfs.Commit.SYNC)
                 .map(ReplicatedDirectory::directory)
-                .filter(
-                        directory ->
-                                used.stream().anyMatch(path -> Paths.contains(directory, path)))
+                .filter(directory ->
+                        used.stream().anyMatch(path -> Paths.contains(directory, path)))
                 .map(directory -> phrase("init.prepare.commit", directory))
                 .toList();
     }

@@ -45,11 +45,8 @@ public record ServiceDescription(String service, String template, List<String> l
         var all = new LinkedHashMap<String, Text>();
         values("DATA").forEach(each -> all.put(each, phrase("init.data.template", each, service)));
         values("CONFIGURATION")
-                .forEach(
-                        each ->
-                                all.put(
-                                        each,
-                                        phrase("init.configuration.template", each, service)));
+                .forEach(each ->
+                        all.put(each, phrase("init.configuration.template", each, service)));
         return all;
     }
 

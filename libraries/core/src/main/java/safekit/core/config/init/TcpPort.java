@@ -44,9 +44,10 @@ public record TcpPort(String address, int port) {
      */
     public String checker(String prefix) {
         return """
-                <tcp ident="%3$s%1$s" when="prim" action="restart">
-                  <to addr="%2$s" port="%1$s"/>
-                </tcp>"""
+        <tcp ident="%3$s%1$s" when="prim" action="restart">
+          <to addr="%2$s" port="%1$s"/>
+        </tcp>\
+        """
                 .formatted(port, address.equals(ANY) ? "%VIRTUAL_IP%" : address, prefix);
     }
 }

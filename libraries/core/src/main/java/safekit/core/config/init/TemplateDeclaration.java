@@ -55,10 +55,8 @@ public record TemplateDeclaration(
                 .flatMap(safe -> safe.children("service").stream())
                 .flatMap(service -> service.children("user").stream())
                 .flatMap(user -> user.children("var").stream())
-                .anyMatch(
-                        each ->
-                                User.isSelfContained(
-                                        Map.of(each.value("name"), each.value("value"))));
+                .anyMatch(each ->
+                        User.isSelfContained(Map.of(each.value("name"), each.value("value"))));
     }
 
     public boolean isImplicit() {

@@ -56,15 +56,9 @@ public record TemplateFiles(String template, Map<String, String> files) {
 
     public String print() {
         var text = new StringBuilder(HEADER + template + "\n");
-        files.forEach(
-                (path, content) ->
-                        content.lines()
-                                .forEach(
-                                        line ->
-                                                text.append(path)
-                                                        .append(':')
-                                                        .append(line)
-                                                        .append('\n')));
+        files.forEach((path, content) ->
+                content.lines()
+                        .forEach(line -> text.append(path).append(':').append(line).append('\n')));
         return text.toString();
     }
 

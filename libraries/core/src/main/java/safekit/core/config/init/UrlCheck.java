@@ -28,9 +28,10 @@ public final class UrlCheck {
         String server =
                 loopback ? url.authority() : (mirror ? vip : "localhost") + ":" + url.port();
         return """
-     <http ident="site" when="%s" action="restart">
-       <to url="%s://%s%s"%s%s interval="5s"/>
-     </http>"""
+        <http ident="site" when="%s" action="restart">
+          <to url="%s://%s%s"%s%s interval="5s"/>
+        </http>\
+        """
                 .formatted(
                         mirror ? "prim" : "both",
                         url.secure() ? "https" : "http",

@@ -30,12 +30,11 @@ public final class ConfigEdits {
     public static String withAddress(String xml, String old, String next) {
         return ATTRIBUTE
                 .matcher(xml)
-                .replaceAll(
-                        found -> {
-                            boolean keep = found.group(1) == null || NAMES.contains(found.group(1));
-                            return Matcher.quoteReplacement(
-                                    keep ? found.group() : replaced(found.group(), old, next));
-                        });
+                .replaceAll(found -> {
+                    boolean keep = found.group(1) == null || NAMES.contains(found.group(1));
+                    return Matcher.quoteReplacement(
+                            keep ? found.group() : replaced(found.group(), old, next));
+                });
     }
 
     /** Compares parsed addresses, because an IPv6 address has many spellings. */
@@ -43,11 +42,8 @@ public final class ConfigEdits {
         IpAddress address = Objects.requireNonNull(IpAddress.parse(old));
         return (address.isSix() ? IPV6_WORD : IPV4_WORD)
                 .matcher(text)
-                .replaceAll(
-                        word ->
-                                address.equals(IpAddress.parse(word.group()))
-                                        ? next
-                                        : word.group());
+                .replaceAll(word ->
+                        address.equals(IpAddress.parse(word.group())) ? next : word.group());
     }
 
     /** Replicates one more directory. A text without {@code <rfs>} stays as it is. */

@@ -58,11 +58,9 @@ final class FailoverReader {
             }
         }
         return rules.statements().stream()
-                .map(
-                        placed ->
-                                new Failover.Line(
-                                        placed.statement(),
-                                        Source.at(positions.apply(placed.offset()))))
+                .map(placed ->
+                        new Failover.Line(
+                                placed.statement(), Source.at(positions.apply(placed.offset()))))
                 .toList();
     }
 

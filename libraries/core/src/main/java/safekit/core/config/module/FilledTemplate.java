@@ -212,20 +212,19 @@ public final class FilledTemplate {
     /** Sends the heartbeats of a mirror through each of these lans, the data through the last. */
     public static String onLans(String xml, List<String> lans) {
         return HEART.matcher(xml)
-                .replaceFirst(
-                        found -> {
-                            String blanks = found.group(1);
-                            var text = new StringBuilder(blanks + "<heart>\n");
-                            text.append(blanks)
-                                    .append("  <!-- Each lan of cluster.xml that joins both nodes.")
-                                    .append(" The data goes where ident is \"flow\". -->\n");
-                            for (String lan : lans) {
-                                boolean flow = lans.size() > 1 && lan.equals(lans.getLast());
-                                text.append(blanks)
-                                        .append("  <heartbeat name=\"" + lan + "\"")
-                                        .append(flow ? " ident=\"flow\"/>\n" : "/>\n");
-                            }
-                            return Matcher.quoteReplacement(text + blanks + "</heart>");
-                        });
+                .replaceFirst(found -> {
+                    String blanks = found.group(1);
+                    var text = new StringBuilder(blanks + "<heart>\n");
+                    text.append(blanks)
+                            .append("  <!-- Each lan of cluster.xml that joins both nodes.")
+                            .append(" The data goes where ident is \"flow\". -->\n");
+                    for (String lan : lans) {
+                        boolean flow = lans.size() > 1 && lan.equals(lans.getLast());
+                        text.append(blanks)
+                                .append("  <heartbeat name=\"" + lan + "\"")
+                                .append(flow ? " ident=\"flow\"/>\n" : "/>\n");
+                    }
+                    return Matcher.quoteReplacement(text + blanks + "</heart>");
+                });
     }
 }

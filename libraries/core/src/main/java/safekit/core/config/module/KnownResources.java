@@ -55,11 +55,10 @@ public final class KnownResources {
         return names.contains(name)
                 || rules.stream()
                         .flatMap(rule -> rule.condition().patterns().stream())
-                        .anyMatch(
-                                pattern ->
-                                        pattern.isWildcard()
-                                                ? name.startsWith(pattern.resourceClass() + ".")
-                                                        && pattern.resourceClass().equals("custom")
-                                                : pattern.name().equals(name));
+                        .anyMatch(pattern ->
+                                pattern.isWildcard()
+                                        ? name.startsWith(pattern.resourceClass() + ".")
+                                                && pattern.resourceClass().equals("custom")
+                                        : pattern.name().equals(name));
     }
 }

@@ -55,11 +55,10 @@ public final class StaticChanges {
      */
     static boolean isDynamic(String path) {
         return DYNAMIC.stream()
-                .anyMatch(
-                        each ->
-                                path.equals(each)
-                                        || path.startsWith(each + "/")
-                                        || path.startsWith(each + "@"));
+                .anyMatch(each ->
+                        path.equals(each)
+                                || path.startsWith(each + "/")
+                                || path.startsWith(each + "@"));
     }
 
     /** The paths of the attributes and elements that a record and its children declare as live. */

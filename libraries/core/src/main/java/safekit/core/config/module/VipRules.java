@@ -198,10 +198,9 @@ final class VipRules {
                 }
                 boolean apart =
                         earlier.entrySet().stream()
-                                .anyMatch(
-                                        other ->
-                                                sameAddress(other.getKey(), rule)
-                                                        && !samePowers(other.getValue(), group));
+                                .anyMatch(other ->
+                                        sameAddress(other.getKey(), rule)
+                                                && !samePowers(other.getValue(), group));
                 if (apart) {
                     findings.warning(
                             rule.source().at(),
@@ -282,9 +281,8 @@ final class VipRules {
     private static boolean hasInvisible(VirtualIp vip) {
         return vip.interfaces().stream()
                 .flatMap(each -> each.holders().stream())
-                .anyMatch(
-                        holder ->
-                                holder instanceof AddressHolder.Virtual virtual
-                                        && virtual.type() == AddressHolder.Type.VMAC_INVISIBLE);
+                .anyMatch(holder ->
+                        holder instanceof AddressHolder.Virtual virtual
+                                && virtual.type() == AddressHolder.Type.VMAC_INVISIBLE);
     }
 }

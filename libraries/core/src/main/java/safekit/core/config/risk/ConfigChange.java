@@ -106,19 +106,17 @@ public record ConfigChange(
                 || hasDefaultRule
                 || (failover != null
                         && failover.lines().stream()
-                                .anyMatch(
-                                        line ->
-                                                line.statement() instanceof Rule rule
-                                                        && tests(rule, checker)));
+                                .anyMatch(line ->
+                                        line.statement() instanceof Rule rule
+                                                && tests(rule, checker)));
     }
 
     private static boolean tests(Rule rule, Checker checker) {
         return rule.condition().patterns().stream()
-                .anyMatch(
-                        pattern ->
-                                pattern.isWildcard()
-                                        ? pattern.resourceClass().equals(checker.tag())
-                                        : pattern.name().equals(checker.resource()));
+                .anyMatch(pattern ->
+                        pattern.isWildcard()
+                                ? pattern.resourceClass().equals(checker.tag())
+                                : pattern.name().equals(checker.resource()));
     }
 
     /** Whether this change may itself start what the checker probes. */

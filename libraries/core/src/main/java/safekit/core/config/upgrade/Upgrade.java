@@ -181,11 +181,10 @@ public final class Upgrade {
 
     private Stream<String> nodesInState(NodeReport.Module module, ModuleState state) {
         return nodes.stream()
-                .filter(
-                        node ->
-                                node.modules().stream()
-                                        .filter(each -> each.name().equals(module.name()))
-                                        .anyMatch(each -> each.is(state) && each.isReady()))
+                .filter(node ->
+                        node.modules().stream()
+                                .filter(each -> each.name().equals(module.name()))
+                                .anyMatch(each -> each.is(state) && each.isReady()))
                 .map(NodeReport::node);
     }
 

@@ -56,11 +56,10 @@ public final class HealthCheck {
                 Comparator.comparing(NodeFacts::isActive)
                         .thenComparingInt(OwnerChecks::ownershipScore)
                         .thenComparing(HealthCheck::hasNewestData)
-                        .thenComparingLong(
-                                node ->
-                                        node.isActive() || !sizesAreComparable
-                                                ? 0
-                                                : StorageChecks.bytes(node));
+                        .thenComparingLong(node ->
+                                node.isActive() || !sizesAreComparable
+                                        ? 0
+                                        : StorageChecks.bytes(node));
         return nodes.stream()
                 .reduce((best, next) -> rank.compare(next, best) > 0 ? next : best)
                 .orElseThrow();

@@ -91,11 +91,9 @@ record OwnerChecks(NodeFacts reference, NodeFacts standby) {
         return corrections(
                 relevantAccounts().stream()
                         .filter(this::differs)
-                        .filter(
-                                each ->
-                                        counterpart(each).isPresent()
-                                                || standby.account(each.kind(), each.id())
-                                                        .isPresent())
+                        .filter(each ->
+                                counterpart(each).isPresent()
+                                        || standby.account(each.kind(), each.id()).isPresent())
                         .toList());
     }
 

@@ -50,13 +50,12 @@ final class ProtectionChecks {
     private static void witness(
             CheckedModule module, Map<String, Condition> conditions, CheckLog log) {
         var failing = new ArrayList<String>();
-        conditions.forEach(
-                (node, condition) -> {
-                    ProtectionState state = condition.protection();
-                    if (state != null && state.fails()) {
-                        failing.add(node);
-                    }
-                });
+        conditions.forEach((node, condition) -> {
+            ProtectionState state = condition.protection();
+            if (state != null && state.fails()) {
+                failing.add(node);
+            }
+        });
         if (!failing.isEmpty()) {
             log.warn(
                     ProblemCode.WITNESS_UNREACHABLE

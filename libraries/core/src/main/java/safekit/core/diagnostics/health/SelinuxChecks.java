@@ -61,15 +61,14 @@ public record SelinuxChecks(
         }
         String wanted = DATA_TYPES.get(denial.domain());
         var problems = new ArrayList<Problem>();
-        directoryTypes.forEach(
-                (directory, type) -> {
-                    if (denial.targetType().equals(UNLABELED.contains(type) ? "fusefs_t" : type)) {
-                        problems.add(
-                                wanted == null || stem(wanted).equals(stem(type))
-                                        ? denied(denial)
-                                        : mislabeled(denial, directory, wanted));
-                    }
-                });
+        directoryTypes.forEach((directory, type) -> {
+            if (denial.targetType().equals(UNLABELED.contains(type) ? "fusefs_t" : type)) {
+                problems.add(
+                        wanted == null || stem(wanted).equals(stem(type))
+                                ? denied(denial)
+                                : mislabeled(denial, directory, wanted));
+            }
+        });
         return problems;
     }
 

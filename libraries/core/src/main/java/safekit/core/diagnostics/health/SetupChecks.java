@@ -103,11 +103,10 @@ public final class SetupChecks {
         Errd errd = config.errd();
         return (errd != null && !errd.processes().isEmpty())
                 || config.checkers().stream()
-                        .anyMatch(
-                                each ->
-                                        each instanceof Checker.Tcp
-                                                || each instanceof Checker.Http
-                                                || each instanceof Checker.Custom);
+                        .anyMatch(each ->
+                                each instanceof Checker.Tcp
+                                        || each instanceof Checker.Http
+                                        || each instanceof Checker.Custom);
     }
 
     /** A risk that concerns no particular node is listed once. */

@@ -92,10 +92,9 @@ final class StorageChecks {
     static List<Problem> exhausted(NodeFacts facts) {
         return facts.all(Volume.class).stream()
                 .filter(each -> FullVolumes.isExhausted(each.totalBytes(), each.freeBytes()))
-                .map(
-                        each ->
-                                shortage(ProblemCode.VOLUME_FULL, facts.node(), each)
-                                        .with("shortage", lowSpace(each)))
+                .map(each ->
+                        shortage(ProblemCode.VOLUME_FULL, facts.node(), each)
+                                .with("shortage", lowSpace(each)))
                 .toList();
     }
 

@@ -96,10 +96,8 @@ public record Batch(List<Notification> events, long dueMillis) {
                 nowMillis >= startedMillis
                         && events.getFirst().epochMillis() < startedMillis
                         && events.stream()
-                                .noneMatch(
-                                        each ->
-                                                each.urgent()
-                                                        && each.epochMillis() >= startedMillis);
+                                .noneMatch(each ->
+                                        each.urgent() && each.epochMillis() >= startedMillis);
         return waits ? Math.max(dueMillis, startedMillis + STARTUP_MILLIS) : dueMillis;
     }
 

@@ -18,7 +18,8 @@ public record BodyTemplate(String json) {
                     "type":"AdaptiveCard","version":"1.2","msteams":{"width":"Full"},"body":[\
                     {"type":"RichTextBlock","inlines":[\
                     {"type":"TextRun","weight":"Bolder","text":"{{title}}"}]},\
-                    {"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"{{text}}"}]}]}}]}""");
+                    {"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"{{text}}"}]}]}}]}\
+                    """);
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{ *([\\w.]+) *\\}\\}");
 

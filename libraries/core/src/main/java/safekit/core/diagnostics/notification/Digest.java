@@ -52,13 +52,10 @@ public record Digest(
     public String severity() {
         boolean outage = modules.stream().anyMatch(ModuleSummary::outage);
         return events.stream()
-                .map(
-                        each ->
-                                each.duringDrill()
-                                                && !outage
-                                                && new Headline(this).open(each).isEmpty()
-                                        ? Notification.INFO
-                                        : each.severity())
+                .map(each ->
+                        each.duringDrill() && !outage && new Headline(this).open(each).isEmpty()
+                                ? Notification.INFO
+                                : each.severity())
                 .max(Comparator.comparingInt(SEVERITIES::indexOf))
                 .orElseThrow();
     }

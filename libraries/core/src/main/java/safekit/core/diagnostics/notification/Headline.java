@@ -71,12 +71,11 @@ record Headline(Digest message) {
         }
         boolean fails =
                 message.open().stream()
-                        .anyMatch(
-                                each ->
-                                        each.has(Trait.CAUSE)
-                                                && !each.has(Trait.TRANSIENT)
-                                                && each.module().equals(event.module())
-                                                && event.node().equals(each.node()));
+                        .anyMatch(each ->
+                                each.has(Trait.CAUSE)
+                                        && !each.has(Trait.TRANSIENT)
+                                        && each.module().equals(event.module())
+                                        && event.node().equals(each.node()));
         return now.active().contains(event.node())
                 && !fails
                 && !message.isLate(event)

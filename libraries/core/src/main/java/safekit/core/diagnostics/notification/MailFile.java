@@ -45,14 +45,13 @@ public final class MailFile {
     }
 
     private void flatten(String prefix, Map<?, ?> object) {
-        object.forEach(
-                (key, value) -> {
-                    if (value instanceof Map<?, ?> inner) {
-                        flatten(prefix + key + ".", inner);
-                    } else if (value != null) {
-                        values.put(prefix + key, value);
-                    }
-                });
+        object.forEach((key, value) -> {
+            if (value instanceof Map<?, ?> inner) {
+                flatten(prefix + key + ".", inner);
+            } else if (value != null) {
+                values.put(prefix + key, value);
+            }
+        });
     }
 
     /** The path of the CA file; empty if there is none. */

@@ -32,22 +32,20 @@ public record ModuleSummary(String module, String text, boolean outage, List<Str
 
     public static List<ModuleSummary> of(Verdict cluster) {
         return cluster.modules().stream()
-                .map(
-                        line ->
-                                new Writer(line, StatusEvaluator.limitedTo(line.module(), cluster))
-                                        .summary())
+                .map(line ->
+                        new Writer(line, StatusEvaluator.limitedTo(line.module(), cluster))
+                                .summary())
                 .toList();
     }
 
     private record Writer(Verdict.Line line, Verdict verdict) {
         ModuleSummary summary() {
             Optional<Problem> critical =
-                    find(
-                            each ->
-                                    each.severity() == Severity.CRITICAL
-                                            && each.module().equals(line.module())
-                                            && !each.code().is(Trait.TRANSIENT)
-                                            && !each.code().is(Trait.REQUESTED));
+                    find(each ->
+                            each.severity() == Severity.CRITICAL
+                                    && each.module().equals(line.module())
+                                    && !each.code().is(Trait.TRANSIENT)
+                                    && !each.code().is(Trait.REQUESTED));
             String state =
                     line.serving().isEmpty()
                             ? down(critical)
@@ -63,9 +61,10 @@ public record ModuleSummary(String module, String text, boolean outage, List<Str
             if (critical.isEmpty() && find(each -> each.code().is(Trait.TRANSIENT)).isPresent()) {
                 return " is starting or stopping";
             }
-            if (find(each ->
-                            each.code() == ProblemCode.FIRST_PRIMARY_NEEDED
-                                    || PendingImport.isReport(each))
+            if (find(
+                            each ->
+                                    each.code() == ProblemCode.FIRST_PRIMARY_NEEDED
+                                            || PendingImport.isReport(each))
                     .isPresent()) {
                 return " has not had its first start";
             }
@@ -98,10 +97,9 @@ public record ModuleSummary(String module, String text, boolean outage, List<Str
                         && find(each -> each.code() == ProblemCode.FAILOVER_RUNNING).isPresent()) {
                     return " is failing over to " + nodes;
                 }
-                return failure.map(
-                                each ->
-                                        " has failed on %s and is starting on %s"
-                                                .formatted(each.node(), nodes))
+                return failure.map(each ->
+                                " has failed on %s and is starting on %s"
+                                        .formatted(each.node(), nodes))
                         .orElse(" is starting or stopping on " + nodes);
             }
             List<String> standby = nodes(each -> each.is(ModuleState.SECOND) && each.isReady());
@@ -110,25 +108,15 @@ public record ModuleSummary(String module, String text, boolean outage, List<Str
             }
             String why =
                     failure.map(each -> "it has failed on " + each.node())
-                            .or(
-                                    () ->
-                                            lostNode()
-                                                    .or(
-                                                            () ->
-                                                                    find(
-                                                                            each ->
-                                                                                    each.code()
-                                                                                                    == ProblemCode
-                                                                                                            .RESYNCING
-                                                                                            || each.code()
-                                                                                                    .is(
-                                                                                                            Trait
-                                                                                                                    .EFFECT)
-                                                                                            || each.code()
-                                                                                                    .is(
-                                                                                                            Trait
-                                                                                                                    .REQUESTED)))
-                                                    .map(Writer::brief))
+                            .or(() ->
+                                    lostNode()
+                                            .or(() ->
+                                                    find(each ->
+                                                            each.code() == ProblemCode.RESYNCING
+                                                                    || each.code().is(Trait.EFFECT)
+                                                                    || each.code()
+                                                                            .is(Trait.REQUESTED)))
+                                            .map(Writer::brief))
                             .map(text -> ": " + text)
                             .orElse("");
             return (line.mode() == Mode.MIRROR ? " runs unprotected on " : " runs on ")

@@ -117,13 +117,11 @@ public record StatusView(Verdict report) {
      */
     boolean persists(ProblemPayload earlier) {
         return report.problems().stream()
-                .anyMatch(
-                        each ->
-                                each.id().equals(earlier.id())
-                                        || ((each.severity() == Severity.CRITICAL
-                                                        || each.code()
-                                                                == ProblemCode.APPLICATION_FAILING)
-                                                && each.module().equals(earlier.module())));
+                .anyMatch(each ->
+                        each.id().equals(earlier.id())
+                                || ((each.severity() == Severity.CRITICAL
+                                                || each.code() == ProblemCode.APPLICATION_FAILING)
+                                        && each.module().equals(earlier.module())));
     }
 
     /** Whether this line of a log recurs with each retry of a failure that is an open problem. */
@@ -140,26 +138,22 @@ public record StatusView(Verdict report) {
         // The retries of a helper do not restart the module.
         return report.problems().stream()
                 .filter(each -> each.code() == ProblemCode.APPLICATION_FAILING)
-                .filter(
-                        each ->
-                                each.module().equals(event.module())
-                                        && each.node().equals(event.node()))
-                .anyMatch(
-                        each ->
-                                missing
-                                        || (restart
-                                                && (each.severity() == Severity.CRITICAL
-                                                        || each.impact() == Impact.NOT_SERVING)));
+                .filter(each ->
+                        each.module().equals(event.module()) && each.node().equals(event.node()))
+                .anyMatch(each ->
+                        missing
+                                || (restart
+                                        && (each.severity() == Severity.CRITICAL
+                                                || each.impact() == Impact.NOT_SERVING)));
     }
 
     /** Marks an event of a module on which a failover drill is running. */
     public Notification markDrill(Notification event) {
         boolean drill =
                 report.problems().stream()
-                        .anyMatch(
-                                each ->
-                                        each.code() == ProblemCode.DRILL_RUNNING
-                                                && each.module().equals(event.module()));
+                        .anyMatch(each ->
+                                each.code() == ProblemCode.DRILL_RUNNING
+                                        && each.module().equals(event.module()));
         return drill ? event.inDrill() : event;
     }
 

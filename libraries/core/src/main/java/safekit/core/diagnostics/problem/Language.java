@@ -70,13 +70,12 @@ public enum Language {
         return PLACEHOLDER
                 .matcher(has(key) ? catalog().getString(key) : "")
                 .results()
-                .flatMap(
-                        place -> {
-                            Text value = values.getOrDefault(place.group(1), Text.empty());
-                            return isDiagnostic(place, value)
-                                    ? Stream.of(render(value))
-                                    : diagnostics(value);
-                        });
+                .flatMap(place -> {
+                    Text value = values.getOrDefault(place.group(1), Text.empty());
+                    return isDiagnostic(place, value)
+                            ? Stream.of(render(value))
+                            : diagnostics(value);
+                });
     }
 
     private Stream<String> diagnostics(Text text) {

@@ -138,10 +138,8 @@ public record ApplicationReport(
     private static <T> List<T> read(
             List<Line> lines, String kind, String subject, Function<Line, T> reader) {
         return lines.stream()
-                .filter(
-                        line ->
-                                line.fields().getFirst().equals(kind)
-                                        && line.field(1).matches(subject))
+                .filter(line ->
+                        line.fields().getFirst().equals(kind) && line.field(1).matches(subject))
                 .map(reader)
                 .distinct()
                 .toList();

@@ -60,15 +60,10 @@ public final class FullVolumes {
     static List<Problem> annotate(List<Problem> all) {
         Text consequence = Text.phrase("volume.failsApplication");
         return all.stream()
-                .map(
-                        volume ->
-                                all.stream()
-                                                .anyMatch(
-                                                        each ->
-                                                                canCause(each)
-                                                                        && explains(volume, each))
-                                        ? volume.with("consequence", consequence)
-                                        : volume)
+                .map(volume ->
+                        all.stream().anyMatch(each -> canCause(each) && explains(volume, each))
+                                ? volume.with("consequence", consequence)
+                                : volume)
                 .toList();
     }
 }

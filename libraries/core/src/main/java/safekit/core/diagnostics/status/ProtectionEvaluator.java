@@ -27,13 +27,12 @@ public final class ProtectionEvaluator {
     /** Takes the conditions of the module by node. Stopped and older nodes report no protection. */
     public ProtectionEvaluator(String module, Map<String, Condition> conditions) {
         this.module = module;
-        conditions.forEach(
-                (node, condition) -> {
-                    ProtectionState state = condition.protection();
-                    if (state != null) {
-                        states.put(node, state);
-                    }
-                });
+        conditions.forEach((node, condition) -> {
+            ProtectionState state = condition.protection();
+            if (state != null) {
+                states.put(node, state);
+            }
+        });
     }
 
     /** Null if no node reports its protection. */

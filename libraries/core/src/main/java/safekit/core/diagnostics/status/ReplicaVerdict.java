@@ -98,12 +98,9 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
             correctMoved(
                     promotion,
                     all.stream()
-                                    .filter(
-                                            each ->
-                                                    each.promotion() != null
-                                                            && each.plan()
-                                                                    .node()
-                                                                    .equals(plan.node()))
+                                    .filter(each ->
+                                            each.promotion() != null
+                                                    && each.plan().node().equals(plan.node()))
                                     .count()
                             > 1,
                     lines,
@@ -114,10 +111,9 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
         lines.removeIf(line -> line.module().equals(plan.siteModule()));
         problems.removeIf(each -> each.module().equals(plan.siteModule()));
         if (has(problems, plan.module(), ProblemCode.WAITING_FOR_REPLICA::equals)) {
-            problems.removeIf(
-                    each ->
-                            each.module().equals(plan.module())
-                                    && each.code().name().matches("(MIRROR_)?STOPPED"));
+            problems.removeIf(each ->
+                    each.module().equals(plan.module())
+                            && each.code().name().matches("(MIRROR_)?STOPPED"));
         }
         if (self.equals(plan.node())
                 && lines.stream().noneMatch(line -> line.module().equals(plan.module()))) {
@@ -135,17 +131,12 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
         boolean isMissed =
                 lines.stream().anyMatch(line -> !line.known())
                         || problems.stream()
-                                .anyMatch(
-                                        each ->
-                                                each.code().is(ProblemCode.Trait.PEER)
-                                                        && each.subject()
-                                                                .item()
-                                                                .equals(plan.node()));
+                                .anyMatch(each ->
+                                        each.code().is(ProblemCode.Trait.PEER)
+                                                && each.subject().item().equals(plan.node()));
         if (!isMissed) {
-            problems.removeIf(
-                    each ->
-                            each.code() == ProblemCode.NODE_UNREACHABLE
-                                    && each.node().equals(plan.node()));
+            problems.removeIf(each ->
+                    each.code() == ProblemCode.NODE_UNREACHABLE && each.node().equals(plan.node()));
         }
     }
 
@@ -162,30 +153,20 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
                                         ProblemCode.APPLICATION_STARTING,
                                         ProblemCode.START_SCRIPT_WAITING)
                                 ::contains);
-        problems.removeIf(
-                each ->
-                        List.of(plan.module(), plan.siteModule()).contains(each.module())
-                                && !isRelevant(each, active));
-        lines.replaceAll(
-                line -> {
-                    if (!line.module().equals(plan.module())
-                            && !line.module().equals(plan.siteModule())) {
-                        return line;
-                    }
-                    String data =
-                            line.module().equals(active)
-                                    ? "on " + moved.owner() + " only"
-                                    : "moved to " + active;
-                    return new Verdict.Line(
-                            line.module(),
-                            line.mode(),
-                            line.serving(),
-                            true,
-                            data,
-                            false,
-                            null,
-                            null);
-                });
+        problems.removeIf(each ->
+                List.of(plan.module(), plan.siteModule()).contains(each.module())
+                        && !isRelevant(each, active));
+        lines.replaceAll(line -> {
+            if (!line.module().equals(plan.module()) && !line.module().equals(plan.siteModule())) {
+                return line;
+            }
+            String data =
+                    line.module().equals(active)
+                            ? "on " + moved.owner() + " only"
+                            : "moved to " + active;
+            return new Verdict.Line(
+                    line.module(), line.mode(), line.serving(), true, data, false, null, null);
+        });
         boolean isDown =
                 lines.stream()
                         .anyMatch(line -> line.module().equals(active) && line.serving().isEmpty());

@@ -111,27 +111,20 @@ public record ReportProblems(
     private List<Problem> unreplicated(List<Unreplicated> all) {
         List<Unreplicated> missed =
                 all.stream()
-                        .filter(
-                                each ->
-                                        localPaths.stream()
-                                                .noneMatch(
-                                                        local ->
-                                                                Paths.contains(local, each.path())))
+                        .filter(each ->
+                                localPaths.stream()
+                                        .noneMatch(local -> Paths.contains(local, each.path())))
                         .toList();
         // Replicated directories cannot overlap.
         List<Unreplicated> outermost =
                 missed.stream()
-                        .filter(
-                                each ->
-                                        missed.stream()
-                                                .filter(Unreplicated::replicable)
-                                                .map(Unreplicated::path)
-                                                .noneMatch(
-                                                        other ->
-                                                                !other.equals(each.path())
-                                                                        && Paths.contains(
-                                                                                other,
-                                                                                each.path())))
+                        .filter(each ->
+                                missed.stream()
+                                        .filter(Unreplicated::replicable)
+                                        .map(Unreplicated::path)
+                                        .noneMatch(other ->
+                                                !other.equals(each.path())
+                                                        && Paths.contains(other, each.path())))
                         .toList();
         List<String> directories =
                 outermost.stream()

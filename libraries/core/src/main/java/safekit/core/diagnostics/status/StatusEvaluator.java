@@ -187,18 +187,17 @@ public final class StatusEvaluator {
         if (all.isEmpty() && heard) {
             problems.add(ProblemCode.NO_MODULE.problem().fixedBy("safekit init"));
         }
-        all.forEach(
-                (module, mode) -> {
-                    ModuleView view = view(module, mode);
-                    ModuleVerdict verdict =
-                            mode == Mode.MIRROR ? new MirrorEvaluator(view).evaluate() : farm(view);
-                    verdict = withMissingVolumes(verdict);
-                    verdict = InterruptedRestore.correct(verdict, members);
-                    verdict = PendingImport.correct(verdict, members);
-                    lines.add(corrected(verdict.line()));
-                    verdict.problems().forEach(each -> problems.add(each.in(module)));
-                    problems = RepairAdvice.adjust(view, problems);
-                });
+        all.forEach((module, mode) -> {
+            ModuleView view = view(module, mode);
+            ModuleVerdict verdict =
+                    mode == Mode.MIRROR ? new MirrorEvaluator(view).evaluate() : farm(view);
+            verdict = withMissingVolumes(verdict);
+            verdict = InterruptedRestore.correct(verdict, members);
+            verdict = PendingImport.correct(verdict, members);
+            lines.add(corrected(verdict.line()));
+            verdict.problems().forEach(each -> problems.add(each.in(module)));
+            problems = RepairAdvice.adjust(view, problems);
+        });
     }
 
     /**
@@ -248,10 +247,9 @@ public final class StatusEvaluator {
 
     private List<String> unreplicated(String module) {
         return problems.stream()
-                .filter(
-                        each ->
-                                each.code().is(ProblemCode.Trait.STAYS_BEHIND)
-                                        && each.module().equals(module))
+                .filter(each ->
+                        each.code().is(ProblemCode.Trait.STAYS_BEHIND)
+                                && each.module().equals(module))
                 .map(each -> each.subject().item())
                 .distinct()
                 .toList();

@@ -36,28 +36,26 @@ public final class Bitmap {
     /** One byte for each run of buckets: this node's number where it owns them, else ff. */
     private static String directedFormat(int[] owners, int self) {
         boolean alone = Arrays.stream(owners).allMatch(owner -> owner == self);
-        return words(
-                index -> {
-                    int word = 0;
-                    for (int run = 0; run < 4; run++) {
-                        int owner = owners[(4 * index + run) * RUN];
-                        word = (word << 8) | (owner == self && !alone ? self & 0xff : 0xff);
-                    }
-                    return word;
-                });
+        return words(index -> {
+            int word = 0;
+            for (int run = 0; run < 4; run++) {
+                int owner = owners[(4 * index + run) * RUN];
+                word = (word << 8) | (owner == self && !alone ? self & 0xff : 0xff);
+            }
+            return word;
+        });
     }
 
     /** One bit for each bucket, the highest bucket first: 1 where this node owns it. */
     private static String invisibleFormat(int[] owners, int self) {
-        return words(
-                index -> {
-                    int word = 0;
-                    for (int bit = 0; bit < Integer.SIZE; bit++) {
-                        int bucket = Buckets.COUNT - 1 - (Integer.SIZE * index + bit);
-                        word = (word << 1) | (owners[bucket] == self ? 1 : 0);
-                    }
-                    return word;
-                });
+        return words(index -> {
+            int word = 0;
+            for (int bit = 0; bit < Integer.SIZE; bit++) {
+                int bucket = Buckets.COUNT - 1 - (Integer.SIZE * index + bit);
+                word = (word << 1) | (owners[bucket] == self ? 1 : 0);
+            }
+            return word;
+        });
     }
 
     private static String words(IntUnaryOperator word) {

@@ -73,11 +73,10 @@ public record DrillPlan(
         return errd(config).processes().stream()
                 .filter(each -> each.activationClass().equals("prim") && each.atLeast() > 0)
                 .filter(each -> !each.action().equals("noaction") && !config.isHelper(each))
-                .filter(
-                        each ->
-                                !each.service()
-                                        || managed.isEmpty()
-                                        || managed.stream().anyMatch(each::isService))
+                .filter(each ->
+                        !each.service()
+                                || managed.isEmpty()
+                                || managed.stream().anyMatch(each::isService))
                 .findFirst();
     }
 

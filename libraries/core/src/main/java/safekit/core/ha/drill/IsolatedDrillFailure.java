@@ -56,15 +56,11 @@ public record IsolatedDrillFailure(Text finding, String quote) {
             }
         }
         return missingMounts.stream()
-                .filter(
-                        point ->
-                                quote.contains(point.substring(1).replace('/', '-') + ".mount")
-                                        || Pattern.compile(
-                                                        "(?<!\\w)"
-                                                                + Pattern.quote(point)
-                                                                + "(?![\\w-])")
-                                                .matcher(quote)
-                                                .find())
+                .filter(point ->
+                        quote.contains(point.substring(1).replace('/', '-') + ".mount")
+                                || Pattern.compile("(?<!\\w)" + Pattern.quote(point) + "(?![\\w-])")
+                                        .matcher(quote)
+                                        .find())
                 .findFirst()
                 .map(point -> phrase("isolated.limit.mount", point));
     }

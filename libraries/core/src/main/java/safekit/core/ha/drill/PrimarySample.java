@@ -64,14 +64,12 @@ public record PrimarySample(
     /** Titles often have a date, a count or the name of the server. */
     public Optional<Text> otherPage(String resource, String page, String standbyHost) {
         return Optional.ofNullable(pages.get(resource))
-                .filter(
-                        expected ->
-                                !expected.regionMatches(0, page, 0, "200".length())
-                                        || !withoutNumbers(expected.replace(hostName, standbyHost))
-                                                .equals(
-                                                        withoutNumbers(
-                                                                page.replace(
-                                                                        hostName, standbyHost))))
+                .filter(expected ->
+                        !expected.regionMatches(0, page, 0, "200".length())
+                                || !withoutNumbers(expected.replace(hostName, standbyHost))
+                                        .equals(
+                                                withoutNumbers(
+                                                        page.replace(hostName, standbyHost))))
                 .map(expected -> phrase("isolated.failed.otherPage", resource, expected, page));
     }
 

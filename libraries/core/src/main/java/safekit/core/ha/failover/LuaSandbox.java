@@ -162,15 +162,14 @@ final class LuaSandbox {
     }
 
     private static LuaFunction host(Host body) {
-        return function(
-                args -> {
-                    List<Object> plain = new ArrayList<>();
-                    for (int i = 1; i <= args.narg(); i++) {
-                        plain.add(plain(args.arg(i)));
-                    }
-                    Object result = call(body, plain);
-                    return result == null ? LuaValue.NONE : new LuaUserdata(result);
-                });
+        return function(args -> {
+            List<Object> plain = new ArrayList<>();
+            for (int i = 1; i <= args.narg(); i++) {
+                plain.add(plain(args.arg(i)));
+            }
+            Object result = call(body, plain);
+            return result == null ? LuaValue.NONE : new LuaUserdata(result);
+        });
     }
 
     private static @Nullable Object call(Host body, List<Object> arguments) {
@@ -208,10 +207,9 @@ final class LuaSandbox {
         for (String name : names) {
             library.set(
                     name,
-                    function(
-                            args -> {
-                                throw new LuaError(prefix + name + " is not available here");
-                            }));
+                    function(args -> {
+                        throw new LuaError(prefix + name + " is not available here");
+                    }));
         }
     }
 
@@ -221,12 +219,11 @@ final class LuaSandbox {
             LuaValue original = all.get(name);
             strings.set(
                     name,
-                    function(
-                            args -> {
-                                long times = name.equals("rep") ? args.optint(2, 1) : 1;
-                                limits.spend(length(args) * Math.max(1, times));
-                                return Limits.small(original.invoke(args));
-                            }));
+                    function(args -> {
+                        long times = name.equals("rep") ? args.optint(2, 1) : 1;
+                        limits.spend(length(args) * Math.max(1, times));
+                        return Limits.small(original.invoke(args));
+                    }));
         }
         return strings;
     }
@@ -245,11 +242,10 @@ final class LuaSandbox {
             LuaValue original = all.get(name);
             tables.set(
                     name,
-                    function(
-                            args -> {
-                                limits.spend(args.checktable(1).length());
-                                return original.invoke(args);
-                            }));
+                    function(args -> {
+                        limits.spend(args.checktable(1).length());
+                        return original.invoke(args);
+                    }));
         }
         tables.set("pack", all.get("pack"));
         tables.set("concat", function(this::concat));

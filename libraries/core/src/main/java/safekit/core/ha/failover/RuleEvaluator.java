@@ -122,11 +122,10 @@ public final class RuleEvaluator {
         boolean wakes = act.action() == RuleAction.wakeup;
         List<String> names =
                 rules.rules().stream()
-                        .filter(
-                                rule ->
-                                        wakes
-                                                ? rule.action() == RuleAction.wait
-                                                : rule.label().equals(act.label()))
+                        .filter(rule ->
+                                wakes
+                                        ? rule.action() == RuleAction.wait
+                                        : rule.label().equals(act.label()))
                         .flatMap(rule -> rule.condition().patterns().stream())
                         .filter(pattern -> !pattern.remote())
                         .flatMap(pattern -> resources.matching(pattern).keySet().stream())

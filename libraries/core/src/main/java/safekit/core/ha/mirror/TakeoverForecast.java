@@ -86,10 +86,9 @@ public final class TakeoverForecast {
             return "this node has left its role as secondary";
         }
         boolean handsOver =
-                node.detector.peerIs(
-                        peer ->
-                                peer.phase() == Phase.SWITCHING_OVER
-                                        || peer.phase() == Phase.PRIMARY_STOPPING);
+                node.detector.peerIs(peer ->
+                        peer.phase() == Phase.SWITCHING_OVER
+                                || peer.phase() == Phase.PRIMARY_STOPPING);
         return handsOver ? "the primary is handing over its role" : "";
     }
 }

@@ -45,10 +45,8 @@ public record Situation(
     List<Checker> applicationCheckers() {
         return config.checkers().stream()
                 .filter(each -> each.when().word().equals(config.application().name()))
-                .filter(
-                        each ->
-                                each.action() == Action.RESTART
-                                        || each.action() == Action.STOPSTART)
+                .filter(each ->
+                        each.action() == Action.RESTART || each.action() == Action.STOPSTART)
                 .toList();
     }
 

@@ -167,14 +167,11 @@ public record ReleaseRules(
         if (best.isEmpty()) {
             best =
                     nodes.stream()
-                            .filter(
-                                    each ->
-                                            nodes.stream()
-                                                    .allMatch(
-                                                            other ->
-                                                                    other.equals(each)
-                                                                            || !mayLackWrites(
-                                                                                    each, other)))
+                            .filter(each ->
+                                    nodes.stream()
+                                            .allMatch(other ->
+                                                    other.equals(each)
+                                                            || !mayLackWrites(each, other)))
                             .toList();
         }
         return best.size() == 1 ? best.getFirst().name() : null;

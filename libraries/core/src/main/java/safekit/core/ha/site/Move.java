@@ -119,13 +119,12 @@ public record Move(List<Step> steps, List<Step> undo, boolean hasFailed) {
         var steps = new ArrayList<Step>();
         var undo = new ArrayList<>(List.of(on(self, Action.START)));
         sites.pair()
-                .forEach(
-                        (node, condition) -> {
-                            if (!node.equals(self) && !condition.is(ModuleState.STOP)) {
-                                steps.add(on(node, Action.STOP));
-                                undo.add(on(node, Action.START));
-                            }
-                        });
+                .forEach((node, condition) -> {
+                    if (!node.equals(self) && !condition.is(ModuleState.STOP)) {
+                        steps.add(on(node, Action.STOP));
+                        undo.add(on(node, Action.START));
+                    }
+                });
         steps.addAll(List.of(on(self, Action.AWAIT_ALONE), on(self, Action.STOP_FLUSHED)));
         if (sites.obeys(MoveRule.HAND_OVER_WITHOUT_SECONDARY)) {
             steps.add(on(self, Action.VERIFY_SOLE));

@@ -21,11 +21,10 @@ public final class StartOrder {
             return new Needs(
                     module,
                     config.checkers().stream()
-                            .flatMap(
-                                    each ->
-                                            each instanceof Checker.Module other
-                                                    ? Stream.of(other.name())
-                                                    : Stream.empty())
+                            .flatMap(each ->
+                                    each instanceof Checker.Module other
+                                            ? Stream.of(other.name())
+                                            : Stream.empty())
                             .toList(),
                     config.service().bootDelay());
         }

@@ -46,11 +46,9 @@ public final class BackupRetention {
         long[] times = WallClock.corrected(claimed);
         List<LocalDate> days =
                 IntStream.range(0, times.length)
-                        .mapToObj(
-                                i ->
-                                        LocalDate.ofInstant(
-                                                Instant.ofEpochMilli(times[i]),
-                                                dates.get(i).getOffset()))
+                        .mapToObj(i ->
+                                LocalDate.ofInstant(
+                                        Instant.ofEpochMilli(times[i]), dates.get(i).getOffset()))
                         .toList();
         int last = times.length - 1;
         BitSet kept = kept(times, days, plan);

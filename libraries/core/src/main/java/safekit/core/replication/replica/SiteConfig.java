@@ -84,13 +84,12 @@ public final class SiteConfig {
                 .withAttributes(
                         element.attributes().stream()
                                 .filter(each -> !OMITTED_ATTRIBUTES.contains(each.name()))
-                                .map(
-                                        each ->
-                                                new XmlAttribute(
-                                                        each.name(),
-                                                        valueOf(element, each),
-                                                        each.at(),
-                                                        each.valueAt()))
+                                .map(each ->
+                                        new XmlAttribute(
+                                                each.name(),
+                                                valueOf(element, each),
+                                                each.at(),
+                                                each.valueAt()))
                                 .toList());
     }
 

@@ -40,9 +40,8 @@ public record Fstab(Set<String> listed, Set<String> automatic) {
 
     private static String unescape(String field) {
         return ESCAPE.matcher(field)
-                .replaceAll(
-                        octal ->
-                                Matcher.quoteReplacement(
-                                        Character.toString(Integer.parseInt(octal.group(1), 8))));
+                .replaceAll(octal ->
+                        Matcher.quoteReplacement(
+                                Character.toString(Integer.parseInt(octal.group(1), 8))));
     }
 }

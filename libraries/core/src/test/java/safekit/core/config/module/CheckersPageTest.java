@@ -55,23 +55,21 @@ class CheckersPageTest {
         }
         Map<String, List<String>> rows = PageTable.rows(PAGE, "checker");
         assertThat(rows).hasSameSizeAs(consequences);
-        consequences.forEach(
-                (tag, said) -> {
-                    List<String> row = rows.getOrDefault("`<" + tag + ">`", List.of("", "", ""));
-                    assertThat(row.get(1)).isEqualTo("`" + tag + ".IDENT`");
-                    assertThat(SAID.values())
-                            .filteredOn(row.get(2)::contains)
-                            .as("what follows %s", tag)
-                            .containsExactlyInAnyOrderElementsOf(said);
-                });
+        consequences.forEach((tag, said) -> {
+            List<String> row = rows.getOrDefault("`<" + tag + ">`", List.of("", "", ""));
+            assertThat(row.get(1)).isEqualTo("`" + tag + ".IDENT`");
+            assertThat(SAID.values())
+                    .filteredOn(row.get(2)::contains)
+                    .as("what follows %s", tag)
+                    .containsExactlyInAnyOrderElementsOf(said);
+        });
     }
 
     private static String action(Checker checker, List<Rule> rules) {
         return rules.stream()
-                .filter(
-                        rule ->
-                                rule.condition().patterns().stream()
-                                        .anyMatch(pattern -> names(pattern, checker)))
+                .filter(rule ->
+                        rule.condition().patterns().stream()
+                                .anyMatch(pattern -> names(pattern, checker)))
                 .map(rule -> rule.action().name())
                 .findFirst()
                 .orElse("");
@@ -90,16 +88,15 @@ class CheckersPageTest {
                         Stream.of(Checker.When.values())
                                 .map(when -> "`" + when.word() + "`")
                                 .toList());
-        rows.forEach(
-                (when, scripts) -> {
-                    String name = PageTable.plain(when);
-                    String first = PageTable.code(scripts.get(0)).getFirst();
-                    String last = PageTable.code(scripts.get(1)).getFirst();
-                    Windows open = Windows.CLOSED.before(first).after(first);
-                    assertThat(Windows.CLOSED.before(first).number(name)).isZero();
-                    assertThat(open.number(name)).as("%s after %s", name, first).isPositive();
-                    assertThat(open.before(last).number(name)).as(last).isZero();
-                });
+        rows.forEach((when, scripts) -> {
+            String name = PageTable.plain(when);
+            String first = PageTable.code(scripts.get(0)).getFirst();
+            String last = PageTable.code(scripts.get(1)).getFirst();
+            Windows open = Windows.CLOSED.before(first).after(first);
+            assertThat(Windows.CLOSED.before(first).number(name)).isZero();
+            assertThat(open.number(name)).as("%s after %s", name, first).isPositive();
+            assertThat(open.before(last).number(name)).as(last).isZero();
+        });
     }
 
     @Test
@@ -111,28 +108,25 @@ class CheckersPageTest {
                         .collect(Collectors.toSet());
         defaults.keySet().removeIf(element -> !tags.contains(element.replace("<to>", "")));
         Map<String, List<String>> rows = PageTable.rows(PAGE, "attribute");
-        rows.forEach(
-                (name, cells) -> {
-                    String attribute = PageTable.plain(name);
-                    var having = new TreeMap<String, String>();
-                    defaults.forEach(
-                            (element, each) -> {
-                                if (each.containsKey(attribute)) {
-                                    having.put(element, each.getOrDefault(attribute, ""));
-                                }
-                            });
-                    assertThat(elements(cells.get(0), tags))
-                            .as("elements with %s", name)
-                            .isEqualTo(having.keySet());
-                    assertThat(PageTable.plain(cells.get(1)))
-                            .as("default of %s", name)
-                            .contains(having.values());
-                });
+        rows.forEach((name, cells) -> {
+            String attribute = PageTable.plain(name);
+            var having = new TreeMap<String, String>();
+            defaults.forEach((element, each) -> {
+                if (each.containsKey(attribute)) {
+                    having.put(element, each.getOrDefault(attribute, ""));
+                }
+            });
+            assertThat(elements(cells.get(0), tags))
+                    .as("elements with %s", name)
+                    .isEqualTo(having.keySet());
+            assertThat(PageTable.plain(cells.get(1)))
+                    .as("default of %s", name)
+                    .contains(having.values());
+        });
         for (Map<String, String> each : defaults.values()) {
             assertThat(each.keySet())
-                    .allSatisfy(
-                            attribute ->
-                                    assertThat(PAGE).containsPattern("\\b" + attribute + "\\b"));
+                    .allSatisfy(attribute ->
+                            assertThat(PAGE).containsPattern("\\b" + attribute + "\\b"));
         }
     }
 

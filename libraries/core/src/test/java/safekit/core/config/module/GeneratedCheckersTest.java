@@ -200,10 +200,10 @@ class GeneratedCheckersTest {
 
     private static String xml(String networkInterface, String addresses) {
         return """
-                <safe><service mode="mirror"><heart><heartbeat name="default"/></heart><user/>
-                <vip><interface_list>%s<real_interface>%s</real_interface></interface>
-                </interface_list></vip></service></safe>
-                """
+        <safe><service mode="mirror"><heart><heartbeat name="default"/></heart><user/>
+        <vip><interface_list>%s<real_interface>%s</real_interface></interface>
+        </interface_list></vip></service></safe>
+        """
                 .formatted(networkInterface, addresses);
     }
 

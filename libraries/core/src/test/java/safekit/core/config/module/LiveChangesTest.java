@@ -14,7 +14,8 @@ class LiveChangesTest {
             <safe><macro name="LOOPS" value="3"/><service mode="mirror" maxloop="%LOOPS%">
               <heart timeout="30s"><heartbeat name="front"/></heart>
               <rfs><replicated dir="/data"/></rfs>
-            </service></safe>""";
+            </service></safe>\
+            """;
 
     private static ModuleConfig read(String xml) {
         return ModuleReader.read("userconfig.xml", xml, Map.of()).usable();

@@ -76,15 +76,13 @@ final class ManualTable {
                 String label = ELEMENT + label(element, rows) + "`**";
                 vocabulary.add(entry(element, "", written.getOrDefault(label, "")));
                 element.attributes()
-                        .forEach(
-                                (attribute, value) -> {
-                                    if (!value.equals(Vocabulary.IGNORED)) {
-                                        String meaning =
-                                                written.getOrDefault(
-                                                        label + "`" + attribute + "`", "");
-                                        vocabulary.add(entry(element, attribute, meaning));
-                                    }
-                                });
+                        .forEach((attribute, value) -> {
+                            if (!value.equals(Vocabulary.IGNORED)) {
+                                String meaning =
+                                        written.getOrDefault(label + "`" + attribute + "`", "");
+                                vocabulary.add(entry(element, attribute, meaning));
+                            }
+                        });
             }
         }
         return vocabulary;

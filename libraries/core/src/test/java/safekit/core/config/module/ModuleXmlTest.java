@@ -88,7 +88,8 @@ class ModuleXmlTest {
                         r_a: if (custom.a == down) then stop();
                         r_b: if (custom.b == down) then stop();
                         disable ip_failure;
-                        ]]>""");
+                        ]]>\
+                        """);
         assertThat(ModuleReader.readActive("safeconf.xml", printed).usable()).isEqualTo(config);
     }
 

@@ -22,11 +22,10 @@ class ProcessesPageTest {
         Map<String, List<String>> rows = PageTable.rows(PAGE, "attribute of `<proc>`");
         assertThat(rows.keySet().stream().map(PageTable::plain))
                 .containsExactlyInAnyOrderElementsOf(defaults.keySet());
-        rows.forEach(
-                (attribute, cells) ->
-                        assertThat(PageTable.plain(cells.getFirst()))
-                                .as(attribute)
-                                .isEqualTo(defaults.get(PageTable.plain(attribute))));
+        rows.forEach((attribute, cells) ->
+                assertThat(PageTable.plain(cells.getFirst()))
+                        .as(attribute)
+                        .isEqualTo(defaults.get(PageTable.plain(attribute))));
     }
 
     @Test
@@ -52,20 +51,19 @@ class ProcessesPageTest {
     void a_class_is_active_between_these_scripts() {
         var told = new ArrayList<String>();
         PageTable.rows(PAGE, "`class`")
-                .forEach(
-                        (names, cells) -> {
-                            List<String> classes = PageTable.code(names);
-                            for (int i = 0; i < classes.size(); i++) {
-                                String name = classes.get(i);
-                                String first = PageTable.code(cells.get(0)).get(i);
-                                String last =
-                                        cells.get(1).equals("the stop script of the same name")
-                                                ? first.replace("start", "stop")
-                                                : PageTable.code(cells.get(1)).getFirst();
-                                assertActive(name, first, last);
-                                told.add(name);
-                            }
-                        });
+                .forEach((names, cells) -> {
+                    List<String> classes = PageTable.code(names);
+                    for (int i = 0; i < classes.size(); i++) {
+                        String name = classes.get(i);
+                        String first = PageTable.code(cells.get(0)).get(i);
+                        String last =
+                                cells.get(1).equals("the stop script of the same name")
+                                        ? first.replace("start", "stop")
+                                        : PageTable.code(cells.get(1)).getFirst();
+                        assertActive(name, first, last);
+                        told.add(name);
+                    }
+                });
         assertThat(told).containsExactlyInAnyOrder("prim", "second", "sec", "both", "pre");
     }
 

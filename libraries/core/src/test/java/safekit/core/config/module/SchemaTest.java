@@ -125,10 +125,8 @@ class SchemaTest {
                     Parsed<?> parsed = isCluster ? cluster(text) : module(text);
                     if (parsed.findings().stream()
                             .filter(Finding::isError)
-                            .noneMatch(
-                                    each ->
-                                            each.what()
-                                                    .contains("attribute " + attribute.name()))) {
+                            .noneMatch(each ->
+                                    each.what().contains("attribute " + attribute.name()))) {
                         accepted.add(text);
                     }
                 }

@@ -9,12 +9,12 @@ class ErrorLinesTest {
     void postgresql_is_quoted_without_timestamps_and_pg_ctl() {
         String log =
                 """
-    waiting for server to start....2026-03-01 10:00:00.123 GMT [77] LOG:  unrecognized configuration parameter "x" in file "/a.conf" line 8
-    2026-03-01 10:00:00.123 GMT [77] FATAL:  configuration file "/a.conf" contains errors
-     stopped waiting
-    pg_ctl: could not start server
-    Examine the log output.
-    """;
+                waiting for server to start....2026-03-01 10:00:00.123 GMT [77] LOG:  unrecognized configuration parameter "x" in file "/a.conf" line 8
+                2026-03-01 10:00:00.123 GMT [77] FATAL:  configuration file "/a.conf" contains errors
+                 stopped waiting
+                pg_ctl: could not start server
+                Examine the log output.
+                """;
         assertThat(ErrorLines.quote(log))
                 .isEqualTo(
                         "LOG: unrecognized configuration parameter \"x\" in file \"/a.conf\" line 8 / FATAL: configuration file \"/a.conf\" contains errors");
@@ -45,12 +45,12 @@ class ErrorLinesTest {
     void routine_lines_queries_and_settings_are_not_quoted() {
         String log =
                 """
-    GENERATED ROOT KEY: abc
-    logging to /var/log/error.log
-    [Warning] Could not increase max_open_files
-    STATEMENT:  insert into cards values ('invalid')
-    >>> 'requirepas bad'
-    """;
+                GENERATED ROOT KEY: abc
+                logging to /var/log/error.log
+                [Warning] Could not increase max_open_files
+                STATEMENT:  insert into cards values ('invalid')
+                >>> 'requirepas bad'
+                """;
         assertThat(ErrorLines.quote(log)).isEmpty();
     }
 

@@ -53,11 +53,9 @@ class MessagesPageTest {
             if (told && !text.equals(PLACE)) {
                 assertThat(quoted)
                         .as(each.pattern())
-                        .anyMatch(
-                                quote ->
-                                        text.equals(quote)
-                                                || (quote.length() > BEGIN
-                                                        && text.startsWith(quote)));
+                        .anyMatch(quote ->
+                                text.equals(quote)
+                                        || (quote.length() > BEGIN && text.startsWith(quote)));
             }
         }
     }

@@ -61,13 +61,13 @@ class ApplicationReportTest {
         assertThat(
                         problems(
                                 """
-                container|fine|running|healthy|redis|shop
-                container|new|running|starting|redis|shop
-                container|stopped|exited|unhealthy|redis|shop
-                container|paused|paused|unhealthy|redis|shop
-                container|sick|running|unhealthy|redis|shop
-                container|looping|restarting||redis|
-                """))
+                                container|fine|running|healthy|redis|shop
+                                container|new|running|starting|redis|shop
+                                container|stopped|exited|unhealthy|redis|shop
+                                container|paused|paused|unhealthy|redis|shop
+                                container|sick|running|unhealthy|redis|shop
+                                container|looping|restarting||redis|
+                                """))
                 .extracting(each -> each.subject().item())
                 .containsExactly("sick", "looping");
     }
@@ -77,12 +77,12 @@ class ApplicationReportTest {
         List<Problem> found =
                 problems(
                         """
-                unreplicated|/srv/shop/data|db
-                unreplicated|/srv/shop|db
-                unreplicated|/srv/shop|web
-                unreplicated|/srv/cache/web|web
-                unreplicated|/srv/my files|
-                """);
+                        unreplicated|/srv/shop/data|db
+                        unreplicated|/srv/shop|db
+                        unreplicated|/srv/shop|web
+                        unreplicated|/srv/cache/web|web
+                        unreplicated|/srv/my files|
+                        """);
         assertThat(found)
                 .extracting(each -> each.subject().item())
                 .containsExactly("/srv/shop", "/srv/my files");
@@ -127,21 +127,18 @@ class ApplicationReportTest {
                                 "unit|a\033[2Jb|failed|\033c\nunit|--all|failed\nunit|%s|failed\nunreplicated|/%s|c"
                                         .formatted(overlong + overlong, overlong)))
                 .hasSize(4)
-                .allSatisfy(
-                        each -> {
-                            assertThat(commands(each)).isEmpty();
-                            assertThat(each.what() + each.cause()).doesNotContain("\033", overlong);
-                        });
+                .allSatisfy(each -> {
+                    assertThat(commands(each)).isEmpty();
+                    assertThat(each.what() + each.cause()).doesNotContain("\033", overlong);
+                });
     }
 
     @Test
     void a_long_report_is_cut_but_keeps_what_needs_attention() {
         String lines =
                 IntStream.range(0, 300)
-                        .mapToObj(
-                                i ->
-                                        "container|c%d|%s"
-                                                .formatted(i, i < 290 ? "running" : "restarting"))
+                        .mapToObj(i ->
+                                "container|c%d|%s".formatted(i, i < 290 ? "running" : "restarting"))
                         .collect(Collectors.joining("\n"));
         assertThat(parse(lines).containers()).hasSize(ApplicationReport.MAX_PER_KIND);
         assertThat(parse(lines).omitted()).isEqualTo(100);
@@ -156,14 +153,12 @@ class ApplicationReportTest {
                         problems(
                                 "unit|a|failed|A\nport|1|\ncontainer|b|restarting\ncontainer|c|running|unhealthy\nunreplicated|/d|e"))
                 .hasSize(5)
-                .allSatisfy(
-                        each -> {
-                            Problem sent = each.reportedBy("node1");
-                            assertThat(sent.impact()).isEqualTo(Impact.NONE);
-                            assertThat(ProblemCodec.parse(ProblemCodec.print(sent)))
-                                    .isEqualTo(sent);
-                            assertThat(sent.what(Language.FRENCH) + sent.cause(Language.FRENCH))
-                                    .doesNotContain("{");
-                        });
+                .allSatisfy(each -> {
+                    Problem sent = each.reportedBy("node1");
+                    assertThat(sent.impact()).isEqualTo(Impact.NONE);
+                    assertThat(ProblemCodec.parse(ProblemCodec.print(sent))).isEqualTo(sent);
+                    assertThat(sent.what(Language.FRENCH) + sent.cause(Language.FRENCH))
+                            .doesNotContain("{");
+                });
     }
 }

@@ -405,14 +405,13 @@ class StatusEvaluatorTest {
     private static List<String> commands(Verdict report) {
         return report.problems().stream()
                 .flatMap(problem -> problem.remedies().stream())
-                .map(
-                        step ->
-                                step.node()
-                                        + ": "
-                                        + step.command()
-                                                .replace("safekit ", "")
-                                                .replace(" -m db", "")
-                                                .replace(" -m web", ""))
+                .map(step ->
+                        step.node()
+                                + ": "
+                                + step.command()
+                                        .replace("safekit ", "")
+                                        .replace(" -m db", "")
+                                        .replace(" -m web", ""))
                 .toList();
     }
 }

@@ -104,10 +104,8 @@ class RedactorTest {
                                 "it%27s%26mine",
                                 Base64.getEncoder().encodeToString(bytes),
                                 HexFormat.of().formatHex(bytes)))
-                .allSatisfy(
-                        each ->
-                                assertThat(redactor.mask("a " + each + " b"))
-                                        .isEqualTo("a ******** b"));
+                .allSatisfy(each ->
+                        assertThat(redactor.mask("a " + each + " b")).isEqualTo("a ******** b"));
     }
 
     @ParameterizedTest

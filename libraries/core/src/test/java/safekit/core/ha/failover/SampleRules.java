@@ -31,10 +31,9 @@ final class SampleRules {
     private static Expression dataNotUptodate() {
         var peerServes =
                 Stream.of(ModuleState.ALONE, ModuleState.PRIM)
-                        .flatMap(
-                                state ->
-                                        Stream.of(Substate.Transient, Substate.Ready)
-                                                .map(substate -> new DisplayState(state, substate)))
+                        .flatMap(state ->
+                                Stream.of(Substate.Transient, Substate.Ready)
+                                        .map(substate -> new DisplayState(state, substate)))
                         .map(state -> equal("remote.state.local", state.toString()))
                         .reduce(Or::new)
                         .orElseThrow();

@@ -14,12 +14,9 @@ class MembershipLineTest {
 
     private final List<Membership> nodes =
             IntStream.range(0, COUNT)
-                    .mapToObj(
-                            self ->
-                                    new Membership(
-                                            new Membership.Settings(self, COUNT, PULSE, 8, 5, true),
-                                            1,
-                                            0))
+                    .mapToObj(self ->
+                            new Membership(
+                                    new Membership.Settings(self, COUNT, PULSE, 8, 5, true), 1, 0))
                     .toList();
     private boolean lastConnected = true;
     private long now;

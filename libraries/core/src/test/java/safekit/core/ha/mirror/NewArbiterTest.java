@@ -42,11 +42,9 @@ class NewArbiterTest {
     @Test
     void the_lock_is_not_shown_as_free_until_both_nodes_could_take_it() {
         List<TestNode> nodes = List.of(pair.node1, pair.node2);
-        pair.node2.hold(
-                effect ->
-                        effect instanceof Effect.SendHeartbeat sent
-                                && sent.heartbeat().messageType()
-                                        == HeartbeatMessageType.PROTECTION_ASK);
+        pair.node2.hold(effect ->
+                effect instanceof Effect.SendHeartbeat sent
+                        && sent.heartbeat().messageType() == HeartbeatMessageType.PROTECTION_ASK);
         nodes.forEach(NewArbiterTest::addArbiter);
         pair.pass(2);
         assertThat(nodes).map(NewArbiterTest::isConfirmed).containsExactly(true, false);

@@ -75,12 +75,11 @@ final class Driver {
         var other = new Observation.Peer(peer, peer, writesWait);
         var effects =
                 new ArrayList<>(observe(new Observation.Tick(shown, supervised, ready, other)));
-        effects.removeIf(
-                each ->
-                        each instanceof Effect.StartSampling
-                                || each instanceof Effect.StopSampling
-                                || each instanceof Effect.ProbeAgain
-                                || each instanceof Effect.Attribute);
+        effects.removeIf(each ->
+                each instanceof Effect.StartSampling
+                        || each instanceof Effect.StopSampling
+                        || each instanceof Effect.ProbeAgain
+                        || each instanceof Effect.Attribute);
         return effects;
     }
 

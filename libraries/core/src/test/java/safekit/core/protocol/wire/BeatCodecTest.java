@@ -156,13 +156,9 @@ class BeatCodecTest {
     }
 
     private static void assertRefused(byte[] bytes, Identity here, Reason reason) {
-        assertThatThrownBy(
-                        () ->
-                                HeartbeatCodec.open(
-                                        ByteBuffer.wrap(bytes),
-                                        here,
-                                        Seals.none(),
-                                        new ReplayWindow()))
+        assertThatThrownBy(() ->
+                        HeartbeatCodec.open(
+                                ByteBuffer.wrap(bytes), here, Seals.none(), new ReplayWindow()))
                 .isInstanceOfSatisfying(
                         Refused.class, e -> assertThat(e.reason()).isEqualTo(reason));
     }

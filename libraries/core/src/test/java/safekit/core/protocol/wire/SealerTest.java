@@ -79,21 +79,19 @@ class SealerTest {
         var reader = new Sealer(KEY, Scope.of(HEADER));
         reader.open(9, ByteBuffer.wrap(new byte[4]), ByteBuffer.wrap(sealed), out);
         assertThat(out.array()).containsOnly(0);
-        assertThatThrownBy(
-                        () ->
-                                reader.open(
-                                        9,
-                                        ByteBuffer.wrap(new byte[] {0, 0, 1, 0}),
-                                        ByteBuffer.wrap(sealed),
-                                        ByteBuffer.allocate(16)))
+        assertThatThrownBy(() ->
+                        reader.open(
+                                9,
+                                ByteBuffer.wrap(new byte[] {0, 0, 1, 0}),
+                                ByteBuffer.wrap(sealed),
+                                ByteBuffer.allocate(16)))
                 .isInstanceOf(Refused.class);
-        assertThatThrownBy(
-                        () ->
-                                reader.open(
-                                        10,
-                                        ByteBuffer.wrap(new byte[4]),
-                                        ByteBuffer.wrap(sealed),
-                                        ByteBuffer.allocate(16)))
+        assertThatThrownBy(() ->
+                        reader.open(
+                                10,
+                                ByteBuffer.wrap(new byte[4]),
+                                ByteBuffer.wrap(sealed),
+                                ByteBuffer.allocate(16)))
                 .isInstanceOf(Refused.class);
     }
 }

@@ -243,13 +243,12 @@ class StreamTest {
         assertThat(got.header().incarnation()).isEqualTo(7);
         Hello.checkAnswer(call, answer);
         assertThatThrownBy(() -> Hello.checkAnswer(answer, call)).isInstanceOf(Refused.class);
-        assertThatThrownBy(
-                        () ->
-                                Hello.open(
-                                        ByteBuffer.wrap(bytes),
-                                        Samples.NODE1,
-                                        Protection.TLS,
-                                        Seals.with(KEY)))
+        assertThatThrownBy(() ->
+                        Hello.open(
+                                ByteBuffer.wrap(bytes),
+                                Samples.NODE1,
+                                Protection.TLS,
+                                Seals.with(KEY)))
                 .hasMessage("node 0 protects the stream by SEALED, this node by TLS");
         byte[] clear = hello(call, Seals.none());
         Abuse.Decoder decoder =
@@ -265,13 +264,12 @@ class StreamTest {
                     new Hello(
                             11, 0, Protection.SEALED, share, Limits.FRAME, 4096, 1 << 20, LANE, 0);
             byte[] bytes = hello(hello, Seals.with(KEY));
-            assertThatThrownBy(
-                            () ->
-                                    Hello.open(
-                                            ByteBuffer.wrap(bytes),
-                                            Samples.NODE1,
-                                            Protection.SEALED,
-                                            Seals.with(KEY)))
+            assertThatThrownBy(() ->
+                            Hello.open(
+                                    ByteBuffer.wrap(bytes),
+                                    Samples.NODE1,
+                                    Protection.SEALED,
+                                    Seals.with(KEY)))
                     .isInstanceOf(Refused.class)
                     .hasMessageContaining("share");
         }

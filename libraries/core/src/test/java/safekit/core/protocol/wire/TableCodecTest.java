@@ -52,12 +52,11 @@ class TableCodecTest {
         }
         var own = new MemberTable.Confinfo("node1", signature(random), 99, random.nextBoolean());
         var behind = new TreeSet<String>();
-        all.forEach(
-                module -> {
-                    if (random.nextBoolean()) {
-                        behind.add(module.name());
-                    }
-                });
+        all.forEach(module -> {
+            if (random.nextBoolean()) {
+                behind.add(module.name());
+            }
+        });
         var peers = new HashMap<String, Integer>();
         all.subList(0, all.size() / 2).forEach(module -> peers.put(module.name(), module.id() % 9));
         var conditions = new HashMap<String, String>();
@@ -123,15 +122,14 @@ class TableCodecTest {
     private static MemberTable withSettings(MemberTable plain, String value) {
         var modules =
                 plain.modules().stream()
-                        .map(
-                                each ->
-                                        new MemberTable.Module(
-                                                each.name(),
-                                                each.mode(),
-                                                each.id(),
-                                                each.date(),
-                                                each.signature(),
-                                                Map.of("key", value, "rules", "of " + value)))
+                        .map(each ->
+                                new MemberTable.Module(
+                                        each.name(),
+                                        each.mode(),
+                                        each.id(),
+                                        each.date(),
+                                        each.signature(),
+                                        Map.of("key", value, "rules", "of " + value)))
                         .toList();
         return new MemberTable(
                 plain.confinfo(),

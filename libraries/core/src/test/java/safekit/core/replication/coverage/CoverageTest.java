@@ -63,11 +63,8 @@ class CoverageTest {
     void many_files_in_one_place_do_not_hide_another_place() {
         List<WrittenFile> files =
                 IntStream.rangeClosed(1, 1000)
-                        .mapToObj(
-                                number ->
-                                        written(
-                                                (number < 1000 ? "/srv/many/" : "/srv/one/")
-                                                        + number))
+                        .mapToObj(number ->
+                                written((number < 1000 ? "/srv/many/" : "/srv/one/") + number))
                         .toList();
         List<WrittenFile> examples = coverage.examples(files);
         assertThat(examples).hasSize(9);

@@ -34,12 +34,10 @@ public interface ArbiterRoute {
             }
         }
         if (routes.isEmpty()) {
-            routes.add(
-                    () -> {
-                        throw new IOException(
-                                "cluster.xml has no lan with both %s and %s"
-                                        .formatted(own, arbiter));
-                    });
+            routes.add(() -> {
+                throw new IOException(
+                        "cluster.xml has no lan with both %s and %s".formatted(own, arbiter));
+            });
         }
         return routes;
     }

@@ -77,11 +77,10 @@ public final class Checkers implements AutoCloseable {
 
         @Override
         public void recovered(long window) {
-            eventLoop.execute(
-                    () ->
-                            entriesOf(custom).stream()
-                                    .filter(entry -> entry.window == window)
-                                    .forEach(entry -> entry.defect = null));
+            eventLoop.execute(() ->
+                    entriesOf(custom).stream()
+                            .filter(entry -> entry.window == window)
+                            .forEach(entry -> entry.defect = null));
         }
     }
 
@@ -115,10 +114,8 @@ public final class Checkers implements AutoCloseable {
         List<Checker> present = configured();
         if (hasNewScripts) {
             present.stream()
-                    .filter(
-                            each ->
-                                    each instanceof Checker.Custom own
-                                            && !own.exec().startsWith("/"))
+                    .filter(each ->
+                            each instanceof Checker.Custom own && !own.exec().startsWith("/"))
                     .forEach(this::end);
         }
         var change = Replacement.of(configured(), next);
@@ -205,10 +202,9 @@ public final class Checkers implements AutoCloseable {
     /** Brings the next test of a built-in checker forward. */
     public void probeAgain(String resource) {
         entries.stream()
-                .filter(
-                        entry ->
-                                entry.task instanceof RepeatedProbe
-                                        && entry.checker.resource().equals(resource))
+                .filter(entry ->
+                        entry.task instanceof RepeatedProbe
+                                && entry.checker.resource().equals(resource))
                 .forEach(entry -> entry.task.window(entry.window));
     }
 

@@ -77,11 +77,10 @@ final class Bench implements AutoCloseable, Programs, Checkers.Results {
     }
 
     void show(Windows windows) throws Exception {
-        decide(
-                () -> {
-                    checkers.show(windows, true);
-                    return true;
-                });
+        decide(() -> {
+            checkers.show(windows, true);
+            return true;
+        });
     }
 
     /** Waits until the checker reports that it does not work itself, and returns why. */
@@ -126,11 +125,10 @@ final class Bench implements AutoCloseable, Programs, Checkers.Results {
     }
 
     void reconfigure(boolean hasNewScripts, Checker... next) throws Exception {
-        decide(
-                () -> {
-                    checkers.reconfigure(List.of(next), hasNewScripts);
-                    return true;
-                });
+        decide(() -> {
+            checkers.reconfigure(List.of(next), hasNewScripts);
+            return true;
+        });
     }
 
     @Override

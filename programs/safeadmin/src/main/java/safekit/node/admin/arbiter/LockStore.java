@@ -157,13 +157,12 @@ public final class LockStore {
     /** The modules whose lock this node has just failed to store. */
     List<Problem> problems() {
         var problems = new ArrayList<Problem>();
-        entries.forEach(
-                (module, entry) -> {
-                    Failure failure = entry.failure;
-                    if (failure != null && clock.getAsLong() - failure.at() < FAILURE_NANOS) {
-                        problems.add(cannotStore(module, failure.why()));
-                    }
-                });
+        entries.forEach((module, entry) -> {
+            Failure failure = entry.failure;
+            if (failure != null && clock.getAsLong() - failure.at() < FAILURE_NANOS) {
+                problems.add(cannotStore(module, failure.why()));
+            }
+        });
         return problems;
     }
 

@@ -234,11 +234,10 @@ final class StoreTrial implements AutoCloseable {
 
     private void delete() throws IOException {
         var _ =
-                paced(
-                        () -> {
-                            bucket.delete(name);
-                            return true;
-                        });
+                paced(() -> {
+                    bucket.delete(name);
+                    return true;
+                });
     }
 
     private Bucket.@Nullable Content condition(Bucket.@Nullable Content read) {

@@ -34,10 +34,8 @@ record BackupStore(SharedEntries entries) {
         return !entries.isReadable()
                 ? List.of()
                 : entries.all().keySet().stream()
-                        .filter(
-                                key ->
-                                        key.startsWith(SharedTargets.BACKUP)
-                                                && key.endsWith("/settings"))
+                        .filter(key ->
+                                key.startsWith(SharedTargets.BACKUP) && key.endsWith("/settings"))
                         .map(key -> key.split("/", -1)[1])
                         .toList();
     }

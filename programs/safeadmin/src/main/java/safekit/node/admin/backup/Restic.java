@@ -204,11 +204,8 @@ final class Restic {
         if (!only.plain().isEmpty()) {
             List<String> arguments = restoreArguments(backup, target, restoresHoles());
             only.plain()
-                    .forEach(
-                            each ->
-                                    arguments.add(
-                                            "--include="
-                                                    + each.replaceAll("[\\\\*?\\[]", "\\\\$0")));
+                    .forEach(each ->
+                            arguments.add("--include=" + each.replaceAll("[\\\\*?\\[]", "\\\\$0")));
             run(Programs.UNLIMITED, arguments, space);
         }
         for (String each : only.plain()) {

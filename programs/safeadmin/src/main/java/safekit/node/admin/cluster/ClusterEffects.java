@@ -79,14 +79,13 @@ public record ClusterEffects(Modules modules, List<String> running, @Nullable Cl
         }
         var stopped = new TreeMap<String, String>();
         of(next, ownNode)
-                .forEach(
-                        (name, effect) -> {
-                            reporter.warn(sentence(name, effect));
-                            boolean stops = effect.kind() == ClusterEffect.Kind.STOPS;
-                            if (stops && running.contains(name)) {
-                                stopped.put(name, effect.why());
-                            }
-                        });
+                .forEach((name, effect) -> {
+                    reporter.warn(sentence(name, effect));
+                    boolean stops = effect.kind() == ClusterEffect.Kind.STOPS;
+                    if (stops && running.contains(name)) {
+                        stopped.put(name, effect.why());
+                    }
+                });
         return stopped;
     }
 

@@ -44,12 +44,11 @@ public record AllNodesHandlers(DaemonContext context) {
         }
         call.warnIgnored("without replicated directories", ControlOperations.SOURCE);
         var run = new Run(ControlPlan.start(known), call);
-        run.onEach(
-                node -> {
-                    if (known.needsStart(node)) {
-                        nodes.start(node);
-                    }
-                });
+        run.onEach(node -> {
+            if (known.needsStart(node)) {
+                nodes.start(node);
+            }
+        });
         run.onEach(node -> nodes.awaitReady(node, call.get(ControlOperations.NODE_TIMEOUT)));
         run.finish("start");
     }
@@ -94,26 +93,24 @@ public record AllNodesHandlers(DaemonContext context) {
         for (String node : waiting) {
             nodes.stop(node, seconds);
         }
-        run.onEach(
-                node -> {
-                    Condition before = known.of(node);
-                    if (node.equals(source) && (known.isNew() || known.handingOver() != null)) {
-                        nodes.run(
-                                node, ControlOperations.PRIM.arguments(), "is starting as primary");
-                    } else if (before.copy() == Condition.Copy.NEW
-                            && (before.is(ModuleState.STOP) || waiting.contains(node))) {
-                        boolean discard = call.has(ControlOperations.DISCARD_OTHER);
-                        nodes.run(
-                                node,
-                                ControlOperations.SECOND
-                                        .arguments()
-                                        .with(ControlOperations.DISCARD, discard),
-                                "is copying the data from " + source);
-                    } else if (known.needsStart(node)) {
-                        nodes.start(node);
-                    }
-                    nodes.awaitReady(node, seconds);
-                });
+        run.onEach(node -> {
+            Condition before = known.of(node);
+            if (node.equals(source) && (known.isNew() || known.handingOver() != null)) {
+                nodes.run(node, ControlOperations.PRIM.arguments(), "is starting as primary");
+            } else if (before.copy() == Condition.Copy.NEW
+                    && (before.is(ModuleState.STOP) || waiting.contains(node))) {
+                boolean discard = call.has(ControlOperations.DISCARD_OTHER);
+                nodes.run(
+                        node,
+                        ControlOperations.SECOND
+                                .arguments()
+                                .with(ControlOperations.DISCARD, discard),
+                        "is copying the data from " + source);
+            } else if (known.needsStart(node)) {
+                nodes.start(node);
+            }
+            nodes.awaitReady(node, seconds);
+        });
         run.finish("start");
     }
 

@@ -51,11 +51,10 @@ record RebootGuard(Modules modules) {
                 ModuleRules.of(config).rules().stream()
                         .filter(rule -> rule.action() == RuleAction.stopstart)
                         .flatMap(rule -> rule.condition().patterns().stream())
-                        .anyMatch(
-                                each ->
-                                        each.isWildcard()
-                                                ? resource.startsWith(each.resourceClass() + ".")
-                                                : resource.equals(each.name()));
+                        .anyMatch(each ->
+                                each.isWildcard()
+                                        ? resource.startsWith(each.resourceClass() + ".")
+                                        : resource.equals(each.name()));
     }
 
     private static Predicate<ModuleConfig> isMonitored(String processClass) {

@@ -71,22 +71,18 @@ final class Transition {
             command.step("To check the application: safekit status -m " + module);
         } catch (CommandFailed failed) {
             command.warn("Error: " + failed.sentence());
-            command.followUp(
-                    _ -> {
-                        throw failed;
-                    });
+            command.followUp(_ -> {
+                throw failed;
+            });
         }
     }
 
     /** The job succeeds when this process has exited, even if another one has followed it. */
     void expectExit(SupervisedProcess process) {
-        expect(
-                now -> {
-                    SupervisedProcess current = context.supervisor().process(module);
-                    return current == null
-                            ? now.state() == ModuleState.STOP
-                            : !current.equals(process);
-                });
+        expect(now -> {
+            SupervisedProcess current = context.supervisor().process(module);
+            return current == null ? now.state() == ModuleState.STOP : !current.equals(process);
+        });
     }
 
     private void follow(Predicate<DisplayState> goal, Call call) throws IOException, CommandFailed {

@@ -120,18 +120,17 @@ final class Application {
         adopted.retainAll(members.keySet());
         Set<Long> listed = listedContainers();
         var processes = new ArrayList<Map.Entry<ControlGroup, Long>>();
-        members.forEach(
-                (group, pids) -> {
-                    if (group.isContainerOrGuest() && pids.stream().anyMatch(listed::contains)) {
-                        adopted.add(group);
-                    }
-                    if (includes(group)
-                            || isUserSwitch(group)
-                            || group.isContainerOrGuest()
-                            || monitored.contains(group.unit())) {
-                        dueProcesses(pids).forEach(pid -> processes.add(Map.entry(group, pid)));
-                    }
-                });
+        members.forEach((group, pids) -> {
+            if (group.isContainerOrGuest() && pids.stream().anyMatch(listed::contains)) {
+                adopted.add(group);
+            }
+            if (includes(group)
+                    || isUserSwitch(group)
+                    || group.isContainerOrGuest()
+                    || monitored.contains(group.unit())) {
+                dueProcesses(pids).forEach(pid -> processes.add(Map.entry(group, pid)));
+            }
+        });
         Collections.shuffle(processes);
         Deadline budget = Deadline.after(SCAN_BUDGET);
         var files = new HashSet<WrittenFile>();

@@ -59,12 +59,8 @@ public record Declarations(List<SystemdUnit> units) {
                                     words("EnvironmentFiles,ExecStart")));
             case SAME_NAME ->
                     ObservedService.fileNames(service).stream()
-                            .flatMap(
-                                    name ->
-                                            Stream.of(
-                                                    USUAL_PATHS
-                                                            .replace("NAME", name)
-                                                            .split(" ", -1)));
+                            .flatMap(name ->
+                                    Stream.of(USUAL_PATHS.replace("NAME", name).split(" ", -1)));
             case OPEN_FOR_WRITING, ABOVE_OPEN_FILE -> Stream.empty();
         };
     }

@@ -73,11 +73,10 @@ record ComparisonHandlers(DaemonContext context, ProblemBoard board) {
         known.require(source);
         var pair =
                 new ArrayList<>(
-                        known.where(
-                                each ->
-                                        each.isReady()
-                                                && (each.is(ModuleState.PRIM)
-                                                        || each.is(ModuleState.SECOND))));
+                        known.where(each ->
+                                each.isReady()
+                                        && (each.is(ModuleState.PRIM)
+                                                || each.is(ModuleState.SECOND))));
         if (pair.size() != 2 || !pair.remove(source)) {
             throw new CommandFailed(Code.CONFLICT, "rfsrepair needs PRIM Ready and SECOND Ready")
                     .advise("%s shows what is missing", "safekit status -m " + call.module());
@@ -85,10 +84,9 @@ record ComparisonHandlers(DaemonContext context, ProblemBoard board) {
         String target = pair.getFirst();
         // The record is what makes that node save the files that it replaces.
         if (nodes.member(target).problems().stream()
-                .noneMatch(
-                        each ->
-                                each.code() == ProblemCode.COPIES_DIFFER
-                                        && each.module().equals(call.module()))) {
+                .noneMatch(each ->
+                        each.code() == ProblemCode.COPIES_DIFFER
+                                && each.module().equals(call.module()))) {
             throw new CommandFailed(
                             Code.CONFLICT, target + " knows of no difference between the copies")
                     .advise("on the secondary, run %s", "safekit rfsverify -m " + call.module());

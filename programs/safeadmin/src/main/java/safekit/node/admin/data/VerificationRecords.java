@@ -78,12 +78,11 @@ final class VerificationRecords implements ProblemBoard.Source {
     void store(ModuleHome module, String differences) throws IOException, CommandFailed {
         List<Fix> repairs =
                 context.nodes().of(module).stream()
-                        .map(
-                                node ->
-                                        Fix.run(
-                                                        "safekit rfsrepair --source %s -m %s"
-                                                                .formatted(node, module.name()))
-                                                .when("when.sourceIs", node))
+                        .map(node ->
+                                Fix.run(
+                                                "safekit rfsrepair --source %s -m %s"
+                                                        .formatted(node, module.name()))
+                                        .when("when.sourceIs", node))
                         .toList();
         Problem problem =
                 ProblemCode.COPIES_DIFFER

@@ -193,10 +193,8 @@ final class DrillAgent {
         boolean suspended =
                 !supervisor.settings().failover(context.home().module(module))
                         || board.all().stream()
-                                .filter(
-                                        each ->
-                                                each.module().isEmpty()
-                                                        || each.module().equals(module))
+                                .filter(each ->
+                                        each.module().isEmpty() || each.module().equals(module))
                                 .anyMatch(each -> each.suspension() != null);
         DisplayState state = context.states().of(module);
         return new DrillView.Status(state.state(), state.isReady(), stopped, killed, suspended);

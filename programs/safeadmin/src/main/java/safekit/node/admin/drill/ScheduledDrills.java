@@ -130,10 +130,9 @@ final class ScheduledDrills implements ProblemBoard.Source {
     private boolean isInMaintenance(String module) {
         return board.all().stream()
                 .filter(each -> each.module().equals(module))
-                .anyMatch(
-                        each ->
-                                each.suspension() != null
-                                        && each.suspension().kind().equals(Suspension.MAINTENANCE));
+                .anyMatch(each ->
+                        each.suspension() != null
+                                && each.suspension().kind().equals(Suspension.MAINTENANCE));
     }
 
     /** An interrupted drill has its reason in the report, and not in the error output. */

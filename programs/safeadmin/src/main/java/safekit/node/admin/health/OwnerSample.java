@@ -124,12 +124,10 @@ final class OwnerSample {
             }
         }
         users.forEach((uid, top) -> facts.add(new Fact.Owner(directory, Fact.Kind.USER, uid, top)));
-        groups.forEach(
-                (gid, owners) -> {
-                    boolean shared =
-                            owners.stream().anyMatch(uid -> !gid.equals(primaryGroups.get(uid)));
-                    facts.add(new Fact.Owner(directory, Fact.Kind.GROUP, gid, shared));
-                });
+        groups.forEach((gid, owners) -> {
+            boolean shared = owners.stream().anyMatch(uid -> !gid.equals(primaryGroups.get(uid)));
+            facts.add(new Fact.Owner(directory, Fact.Kind.GROUP, gid, shared));
+        });
         if (!timedOut) {
             facts.add(new Fact.Contents(directory, bytes));
         }

@@ -188,10 +188,8 @@ public final class ImportFeature implements Feature {
                         ? IpAddress.parse(Files.readString(adopted(module)))
                         : null;
         new ChangeTrial(context, name, config, false, Language.ENGLISH)
-                        .usedAddresses(
-                                each ->
-                                        adopted == null
-                                                || !adopted.equals(each.address().literal()))
+                        .usedAddresses(each ->
+                                adopted == null || !adopted.equals(each.address().literal()))
                         .stream()
                         .map(Finding::what)
                         .forEach(obstacles::add);

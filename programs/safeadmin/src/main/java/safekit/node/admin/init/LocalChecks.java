@@ -107,10 +107,8 @@ public record LocalChecks(Modules modules) {
                 own.stream()
                         .filter(each -> !each.interfaceName().equals("lo"))
                         .filter(each -> each.address().isSix() == address.isSix())
-                        .filter(
-                                each ->
-                                        interfaceName == null
-                                                || interfaceName.equals(each.interfaceName()))
+                        .filter(each ->
+                                interfaceName == null || interfaceName.equals(each.interfaceName()))
                         .toList();
         for (LocalAddress each : usable) {
             if (each.subnetContains(address)) {

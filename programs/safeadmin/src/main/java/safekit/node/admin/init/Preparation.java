@@ -52,14 +52,12 @@ public record Preparation(
             if (each.hasCheck()) {
                 lines.add(phrase("init.prepare.check", each.service()));
                 services.stream()
-                        .filter(
-                                service ->
-                                        service.name().equals(each.service())
-                                                && service.listeners().stream()
-                                                        .allMatch(TcpPort::isLoopback))
-                        .forEach(
-                                service ->
-                                        lines.add(phrase("init.prepare.loopback", service.name())));
+                        .filter(service ->
+                                service.name().equals(each.service())
+                                        && service.listeners().stream()
+                                                .allMatch(TcpPort::isLoopback))
+                        .forEach(service ->
+                                lines.add(phrase("init.prepare.loopback", service.name())));
             }
             each.values("NOTE").forEach(note -> lines.add(Text.of(note)));
         }
@@ -104,21 +102,19 @@ public record Preparation(
     /** Whether the other node gets the unit file of this service from this one. */
     public boolean suppliesUnit(String service) {
         return differences.files().stream()
-                .anyMatch(
-                        each ->
-                                each.contains("/systemd/")
-                                        && (each.endsWith("/" + service)
-                                                || each.endsWith("/" + service + ".service")));
+                .anyMatch(each ->
+                        each.contains("/systemd/")
+                                && (each.endsWith("/" + service)
+                                        || each.endsWith("/" + service + ".service")));
     }
 
     /** The checker of a port, named after the service that listens there. */
     public String checker(TcpPort port) {
         return port.checker(
                 services.stream()
-                        .filter(
-                                each ->
-                                        each.listeners().stream()
-                                                .anyMatch(own -> own.port() == port.port()))
+                        .filter(each ->
+                                each.listeners().stream()
+                                        .anyMatch(own -> own.port() == port.port()))
                         .map(each -> User.ident(each.name()) + "_")
                         .findFirst()
                         .orElse("port"));

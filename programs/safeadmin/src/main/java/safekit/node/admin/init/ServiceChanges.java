@@ -76,13 +76,9 @@ public record ServiceChanges(DaemonContext context, Call call) {
                         .toList();
         List<String> directories =
                 learned.directories().candidates().keySet().stream()
-                        .filter(
-                                path ->
-                                        config.directories().stream()
-                                                .noneMatch(
-                                                        each ->
-                                                                Paths.contains(
-                                                                        each.directory(), path)))
+                        .filter(path ->
+                                config.directories().stream()
+                                        .noneMatch(each -> Paths.contains(each.directory(), path)))
                         .toList();
 
         String own = context.cluster().required().ownNode();
@@ -175,10 +171,8 @@ public record ServiceChanges(DaemonContext context, Call call) {
         if (learned.units().isEmpty()
                 || DirectoryProposal.missesData(learned.directories())
                 || learned.preparation().services().stream()
-                        .anyMatch(
-                                each ->
-                                        !each.running()
-                                                || ServiceAdvice.needsOwnModule(each.name()))) {
+                        .anyMatch(each ->
+                                !each.running() || ServiceAdvice.needsOwnModule(each.name()))) {
             throw new CommandFailed(Code.CONFLICT, "nothing was changed")
                     .because(english(learned.directories().reasons()));
         }
@@ -189,10 +183,8 @@ public record ServiceChanges(DaemonContext context, Call call) {
                                 .with(
                                         InitOperations.SERVICES,
                                         added.stream()
-                                                .filter(
-                                                        each ->
-                                                                !learned.preparation()
-                                                                        .suppliesUnit(each))
+                                                .filter(each ->
+                                                        !learned.preparation().suppliesUnit(each))
                                                 .collect(Collectors.joining(","))));
     }
 

@@ -93,11 +93,9 @@ public record TemplateQuestions(
                                 .filter(each -> !each.equals(cluster.ownNode()))
                                 .toList();
         return others.stream()
-                .filter(
-                        each ->
-                                others.size() == 1
-                                        || each.equalsIgnoreCase(
-                                                given.getOrDefault("peer", "").strip()))
+                .filter(each ->
+                        others.size() == 1
+                                || each.equalsIgnoreCase(given.getOrDefault("peer", "").strip()))
                 .findFirst()
                 .orElse(null);
     }
@@ -155,17 +153,16 @@ public record TemplateQuestions(
 
     List<Question> questions() {
         return values.parameters().stream()
-                .map(
-                        each ->
-                                Question.of(
-                                        each.key(),
-                                        each.label(),
-                                        values.defaultValue(each.name()),
-                                        each.choices(),
-                                        each.use(),
-                                        each.name().equals(TemplateParameter.DIRECTORY)
-                                                ? render(learned.directories().reasons())
-                                                : List.of()))
+                .map(each ->
+                        Question.of(
+                                each.key(),
+                                each.label(),
+                                values.defaultValue(each.name()),
+                                each.choices(),
+                                each.use(),
+                                each.name().equals(TemplateParameter.DIRECTORY)
+                                        ? render(learned.directories().reasons())
+                                        : List.of()))
                 .toList();
     }
 

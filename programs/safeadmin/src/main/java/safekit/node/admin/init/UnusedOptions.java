@@ -45,10 +45,9 @@ public record UnusedOptions(InitAnswers answers) {
         }
         DEPENDENT.stream()
                 .filter(key -> !answers.text(key).isBlank() && !used.contains(key))
-                .forEach(
-                        key ->
-                                call.warnWithLabel(
-                                        "--%s has no effect with this template, its other answers and this cluster"
-                                                .formatted(key)));
+                .forEach(key ->
+                        call.warnWithLabel(
+                                "--%s has no effect with this template, its other answers and this cluster"
+                                        .formatted(key)));
     }
 }

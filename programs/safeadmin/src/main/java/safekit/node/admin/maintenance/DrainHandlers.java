@@ -49,15 +49,12 @@ record DrainHandlers(
 
     private void warnOfUnreplicatedData(Call call, Predicate<String> moves) {
         board.all().stream()
-                .filter(
-                        each ->
-                                each.code().is(ProblemCode.Trait.STAYS_BEHIND)
-                                        && moves.test(each.module()))
-                .forEach(
-                        each ->
-                                call.warnWithLabel(
-                                        "%s has data in %s, which is not replicated and stays on this node"
-                                                .formatted(each.module(), each.subject().item())));
+                .filter(each ->
+                        each.code().is(ProblemCode.Trait.STAYS_BEHIND) && moves.test(each.module()))
+                .forEach(each ->
+                        call.warnWithLabel(
+                                "%s has data in %s, which is not replicated and stays on this node"
+                                        .formatted(each.module(), each.subject().item())));
     }
 
     private void drain(Call call) throws IOException, CommandFailed {

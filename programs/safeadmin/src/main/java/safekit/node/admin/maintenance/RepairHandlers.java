@@ -107,11 +107,10 @@ record RepairHandlers(DaemonContext context, MaintenanceKeeper keeper) {
         if (primary != null
                 && known.isReplicated()
                 && nodes.member(primary).problems().stream()
-                        .anyMatch(
-                                each ->
-                                        each.module().equals(call.module())
-                                                && each.code() == ProblemCode.APPLICATION_FAILING
-                                                && each.severity() == Severity.CRITICAL)) {
+                        .anyMatch(each ->
+                                each.module().equals(call.module())
+                                        && each.code() == ProblemCode.APPLICATION_FAILING
+                                        && each.severity() == Severity.CRITICAL)) {
             nodes.run(primary, ControlOperations.MODULE_STOP.arguments(), "has stopped retrying");
         }
     }

@@ -40,14 +40,13 @@ public final class CurrentMembers {
             asked.put(node, tasks.start(node, TIMEOUT, () -> client.member(node, TIMEOUT)));
         }
         var members = new TreeMap<String, Member>();
-        asked.forEach(
-                (node, answer) -> {
-                    try {
-                        members.put(node, answer.await());
-                    } catch (IOException | TimeoutException e) {
-                        LOG.log(DEBUG, "cannot get the status of {0}: {1}", node, e);
-                    }
-                });
+        asked.forEach((node, answer) -> {
+            try {
+                members.put(node, answer.await());
+            } catch (IOException | TimeoutException e) {
+                LOG.log(DEBUG, "cannot get the status of {0}: {1}", node, e);
+            }
+        });
         return members;
     }
 }

@@ -199,10 +199,9 @@ final class ReportMonitor implements ProblemBoard.Source {
                 .map(ReplicatedDirectory::directory)
                 .filter(directory -> mounts.image(Path.of(directory)) != null)
                 .map(File::new)
-                .map(
-                        top ->
-                                new WorkloadState.ImageSpace(
-                                        top.getPath(), top.getTotalSpace(), top.getUsableSpace()))
+                .map(top ->
+                        new WorkloadState.ImageSpace(
+                                top.getPath(), top.getTotalSpace(), top.getUsableSpace()))
                 .toList();
     }
 }

@@ -57,10 +57,9 @@ record WhatIfHandlers(DaemonContext context, Records records) {
         assumed.putAll(remote);
         Map<String, String> known = new TreeMap<>();
         records.resources(home.name()).forEach(each -> known.put(each.name(), each.value()));
-        assumed.forEach(
-                (name, value) ->
-                        AssignmentRules.warnIfDoubtful(
-                                config, known.keySet(), name.toString(), value, call));
+        assumed.forEach((name, value) ->
+                AssignmentRules.warnIfDoubtful(
+                        config, known.keySet(), name.toString(), value, call));
         var lines = new ArrayList<String>();
         DisplayState state = context.states().of(home.name());
         if (state.state() == ModuleState.STOP) {

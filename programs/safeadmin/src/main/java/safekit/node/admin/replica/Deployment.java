@@ -61,10 +61,8 @@ record Deployment(Site site) {
         entries.addAll(
                 FileTransfer.asEntries(
                         site.files().pathsOf(running.name()).stream()
-                                .filter(
-                                        each ->
-                                                Files.exists(
-                                                        Path.of(each), LinkOption.NOFOLLOW_LINKS))
+                                .filter(each ->
+                                        Files.exists(Path.of(each), LinkOption.NOFOLLOW_LINKS))
                                 .toList()));
         for (String server : servers) {
             site.replicas().exchange(server); // From now on, the module cannot start there.

@@ -145,10 +145,8 @@ final class Fitness {
         return HealthFacts.of(
                 call.get(ReplicaOperations.NAMES).stream()
                         .flatMap(name -> Stream.ofNullable(installed.get(name)))
-                        .<Fact>map(
-                                each ->
-                                        new Fact.InstalledPackage(
-                                                "", each.name(), each.version(), ""))
+                        .<Fact>map(each ->
+                                new Fact.InstalledPackage("", each.name(), each.version(), ""))
                         .toList());
     }
 
@@ -161,10 +159,9 @@ final class Fitness {
         var problems = new ArrayList<Problem>();
         try {
             end.await(member).problems().stream()
-                    .filter(
-                            each ->
-                                    each.module().equals(plan.module())
-                                            && each.severity() != Severity.NOTICE)
+                    .filter(each ->
+                            each.module().equals(plan.module())
+                                    && each.severity() != Severity.NOTICE)
                     .forEach(each -> problems.add(each.reportedBy(plan.node())));
         } catch (ExecutionException | TimeoutException e) {
             problems.add(

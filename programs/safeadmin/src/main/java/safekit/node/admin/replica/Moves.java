@@ -125,16 +125,10 @@ record Moves(Site site, ProblemBoard board) {
         lines.add(
                 "The modules are started in this order: %s."
                         .formatted(String.join(", ", moves.keySet())));
-        moves.forEach(
-                (module, each) ->
-                        lines.add(
-                                "\n"
-                                        + module
-                                        + ":\n"
-                                        + each.description().indent(2).stripTrailing()));
-        failures.forEach(
-                (module, each) ->
-                        lines.add("\n%s is left out: %s".formatted(module, each.sentence())));
+        moves.forEach((module, each) ->
+                lines.add("\n" + module + ":\n" + each.description().indent(2).stripTrailing()));
+        failures.forEach((module, each) ->
+                lines.add("\n%s is left out: %s".formatted(module, each.sentence())));
         return String.join("\n", lines);
     }
 

@@ -75,11 +75,10 @@ record Nodes(DaemonContext context) {
                 .filter(each -> each.name().equals(module))
                 .map(each -> ModulePorts.replication(each.id()))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new CommandFailed(
-                                        Code.NOT_FOUND,
-                                        "%s is not configured on %s".formatted(module, node)));
+                .orElseThrow(() ->
+                        new CommandFailed(
+                                Code.NOT_FOUND,
+                                "%s is not configured on %s".formatted(module, node)));
     }
 
     /** The module's condition on each reachable node that has it. */

@@ -52,11 +52,8 @@ record PairSteps(NodeSteps common, Records records, PairGate gate, SharedState.E
             }
             case RECORD_FLUSHED ->
                     new Feed(common.nodes(), module)
-                            .whileFlushed(
-                                    point ->
-                                            record(
-                                                    Objects.requireNonNull(step.promotion())
-                                                            .at(point)));
+                            .whileFlushed(point ->
+                                    record(Objects.requireNonNull(step.promotion()).at(point)));
             case INVALIDATE -> new ResyncHandlers(context, records).beginOverwrite(module, false);
             default -> {
                 return common.run(step);

@@ -104,11 +104,10 @@ final class PointChoice {
                         "the replica of %s has no recovery point %s"
                                 .formatted(call.module(), wanted));
         return matching.findFirst()
-                .orElseThrow(
-                        () ->
-                                missing.advise(
-                                        "%s shows what it has",
-                                        "safekit replica list -m " + call.module()));
+                .orElseThrow(() ->
+                        missing.advise(
+                                "%s shows what it has",
+                                "safekit replica list -m " + call.module()));
     }
 
     static RecoveryPoint in(PointStore store, Call call) throws IOException, CommandFailed {

@@ -130,9 +130,8 @@ public final class ReplicaFeature implements Feature {
         handlers.add(ReplicaOperations.PACKAGES, Fitness::versions);
         handlers.addAction(
                 ReplicaOperations.PRUNE,
-                onReplica(
-                        (plan, call) ->
-                                site.keeper().makeRoom(plan, () -> setup.prune(plan, call))));
+                onReplica((plan, call) ->
+                        site.keeper().makeRoom(plan, () -> setup.prune(plan, call))));
         handlers.addAction(ReplicaOperations.DEPLOY, onReplica(locked(new Deployment(site)::run)));
         handlers.addAction(ReplicaOperations.SCRUB, onReplica(stores::scrub));
         handlers.guard(ControlOperations.PRIMFORCE, gate::force);
@@ -186,11 +185,9 @@ public final class ReplicaFeature implements Feature {
                 : Stream.concat(
                                 fitness.check(plan).stream(),
                                 board.all().stream()
-                                        .filter(
-                                                each ->
-                                                        each.code() == ProblemCode.REPLICA_LAGGING
-                                                                && each.module()
-                                                                        .equals(module.name())))
+                                        .filter(each ->
+                                                each.code() == ProblemCode.REPLICA_LAGGING
+                                                        && each.module().equals(module.name())))
                         .<Fact>map(Fact.Risk::new)
                         .toList();
     }

@@ -52,12 +52,11 @@ final class ReplicaMetrics implements Consumer<Samples> {
         var measured = new ArrayList<Consumer<Samples>>();
         try {
             for (ReplicaVerdict each : replicas.all()) {
-                measured.add(
-                        samples ->
-                                samples.addFlag(
-                                        Metric.REPLICA_PROMOTED,
-                                        each.promotion() != null,
-                                        each.plan().module()));
+                measured.add(samples ->
+                        samples.addFlag(
+                                Metric.REPLICA_PROMOTED,
+                                each.promotion() != null,
+                                each.plan().module()));
                 measured.add(measure(each.plan()));
             }
         } catch (IOException e) {

@@ -50,10 +50,9 @@ record ServingCheck(DaemonContext context, String module) {
                 stable = Deadline.after(STABLE);
             }
             if (problems.stream()
-                    .anyMatch(
-                            each ->
-                                    each.code() == ProblemCode.APPLICATION_STARTING
-                                            || each.code() == ProblemCode.START_SCRIPT_WAITING)) {
+                    .anyMatch(each ->
+                            each.code() == ProblemCode.APPLICATION_STARTING
+                                    || each.code() == ProblemCode.START_SCRIPT_WAITING)) {
                 end = Deadline.after(TIMEOUT);
             }
             if (!obstacle.isEmpty() && (end.hasPassed() || reporter.isCancelled())) {
@@ -78,11 +77,10 @@ record ServingCheck(DaemonContext context, String module) {
                 pulse.failing()
                         || checkers().stream().allMatch(each -> each.kind() == Checker.Kind.CUSTOM);
         return problems.stream()
-                .filter(
-                        each ->
-                                counts
-                                        && (each.code() == ProblemCode.START_SCRIPT_FAILED
-                                                || each.code() == ProblemCode.APPLICATION_FAILING))
+                .filter(each ->
+                        counts
+                                && (each.code() == ProblemCode.START_SCRIPT_FAILED
+                                        || each.code() == ProblemCode.APPLICATION_FAILING))
                 .findFirst();
     }
 
@@ -91,10 +89,9 @@ record ServingCheck(DaemonContext context, String module) {
         return context.calls().text(module, "get", "usersetting.checker").strip().equals("off")
                 ? List.of()
                 : context.modules().requiredConfig(module).checkers().stream()
-                        .filter(
-                                each ->
-                                        each.when() == Checker.When.PRIM
-                                                && each.action() != Checker.Action.NOACTION)
+                        .filter(each ->
+                                each.when() == Checker.When.PRIM
+                                        && each.action() != Checker.Action.NOACTION)
                         .toList();
     }
 

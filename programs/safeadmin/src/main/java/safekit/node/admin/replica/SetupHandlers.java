@@ -388,11 +388,10 @@ record SetupHandlers(
                 address + " is its own address, which clients use without --address");
         CommandFailed.require(
                 own.stream()
-                        .anyMatch(
-                                each ->
-                                        each.address()
-                                                .network(each.prefixLength())
-                                                .equals(address.network(each.prefixLength()))),
+                        .anyMatch(each ->
+                                each.address()
+                                        .network(each.prefixLength())
+                                        .equals(address.network(each.prefixLength()))),
                 address + " is in none of its networks");
     }
 

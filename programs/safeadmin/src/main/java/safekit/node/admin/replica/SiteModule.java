@@ -255,10 +255,8 @@ record SiteModule(Nodes nodes, ReplicaPlan plan) {
         String root =
                 ".*/(promoted|pinned/[^/]+)" + Pattern.quote(directory.toString()) + "(//deleted)?";
         return MountTable.read().mounts().stream()
-                .anyMatch(
-                        each ->
-                                each.point().equals(directory.toString())
-                                        && each.root().matches(root));
+                .anyMatch(each ->
+                        each.point().equals(directory.toString()) && each.root().matches(root));
     }
 
     private List<Path> directories() throws IOException {

@@ -103,12 +103,11 @@ record SiteSetup(Site site, ReplicaPlan plan, RecoveryPoint chosen) {
         if (Files.notExists(store.promoted())) {
             RecoveryPoint point =
                     promotedPoint(store, promotion)
-                            .orElseThrow(
-                                    () ->
-                                            new CommandFailed(
-                                                    Code.NOT_FOUND,
-                                                    "the recovery point of %s no longer exists"
-                                                            .formatted(promotion.point())));
+                            .orElseThrow(() ->
+                                    new CommandFailed(
+                                            Code.NOT_FOUND,
+                                            "the recovery point of %s no longer exists"
+                                                    .formatted(promotion.point())));
             if (!promotion.lossless()) {
                 // The pair's unsent changes belong on top of the newest point, which --at leaves
                 // out.
@@ -128,10 +127,8 @@ record SiteSetup(Site site, ReplicaPlan plan, RecoveryPoint chosen) {
     static Optional<RecoveryPoint> promotedPoint(PointStore store, Promotion promotion)
             throws IOException {
         return store.points().stream()
-                .filter(
-                        each ->
-                                promotion.point().isEmpty()
-                                        || each.time().equals(promotion.point()))
+                .filter(each ->
+                        promotion.point().isEmpty() || each.time().equals(promotion.point()))
                 .findFirst();
     }
 }

@@ -69,11 +69,10 @@ record SiteSteps(Nodes nodes, Replicas replicas, SiteKeeper keeper, SiteSetup se
             case VERIFY_RECEIVED ->
                     nodes.runIfKnown(node, ReplicaOperations.RECEIVED.forModule(module));
             case RECORD_FLUSHED ->
-                    feed.whileFlushed(
-                            _ -> {
-                                replicas.setPromotion(module, step.promotion());
-                                keeper.updateStartBlock(plan);
-                            });
+                    feed.whileFlushed(_ -> {
+                        replicas.setPromotion(module, step.promotion());
+                        keeper.updateStartBlock(plan);
+                    });
             case ANNOUNCE -> announce(module);
             case AWAIT_APPLICATION -> {
                 if (!node.isEmpty()) {

@@ -74,11 +74,10 @@ public record Mirrors(DaemonContext context, Records records) {
     public String peer(String module) throws IOException, CommandFailed {
         return context.nodes()
                 .peerOf(home(module))
-                .orElseThrow(
-                        () ->
-                                new CommandFailed(
-                                        Code.CONFLICT,
-                                        "the other node of %s is not known".formatted(module)));
+                .orElseThrow(() ->
+                        new CommandFailed(
+                                Code.CONFLICT,
+                                "the other node of %s is not known".formatted(module)));
     }
 
     /** Runs an operation for the call's module on the other node, and returns its output. */

@@ -135,12 +135,11 @@ record Collector(Home home, Path scratch) {
     private static Path writable(Path target) throws CommandFailed {
         try {
             return TimeLimit.after(TO_CHECK)
-                    .run(
-                            () -> {
-                                ExportedFile.check(target);
-                                FileTree.awaitThaw(FileTree.parent(target));
-                                return target;
-                            });
+                    .run(() -> {
+                        ExportedFile.check(target);
+                        FileTree.awaitThaw(FileTree.parent(target));
+                        return target;
+                    });
         } catch (CommandFailed failed) {
             throw failed.problem().code() == Problem.Code.TIMEOUT
                     ? unwritable(target, failed)
@@ -155,15 +154,11 @@ record Collector(Home home, Path scratch) {
         var accounts = target.getFileSystem().getUserPrincipalLookupService();
         try {
             return TimeLimit.after(TO_WRITE)
-                    .run(
-                            () -> {
-                                var owner =
-                                        user.isEmpty()
-                                                ? null
-                                                : accounts.lookupPrincipalByName(user);
-                                ExportedFile.write(target, owner, content);
-                                return Files.size(target);
-                            });
+                    .run(() -> {
+                        var owner = user.isEmpty() ? null : accounts.lookupPrincipalByName(user);
+                        ExportedFile.write(target, owner, content);
+                        return Files.size(target);
+                    });
         } catch (CommandFailed failed) {
             throw failed.problem().code() == Problem.Code.CONFLICT
                     ? failed

@@ -59,21 +59,19 @@ record Configurations(
             String directory = "config_" + saved.date().replace('-', '_');
             try {
                 boolean include = saved.wasApplied() && applied++ < IN_SNAPSHOT;
-                saved.read(
-                        (name, restricted, in) -> {
-                            byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
-                            String text =
-                                    bytes.length > MAX_FILE_BYTES ? null : TextFiles.decode(bytes);
-                            if (text != null) {
-                                learn(name, restricted, text);
-                            }
-                            if (restricted) {
-                                restrictedNames.add(name);
-                            }
-                            if (include) {
-                                add(directory + "/module/" + name, text, obstacle(name));
-                            }
-                        });
+                saved.read((name, restricted, in) -> {
+                    byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+                    String text = bytes.length > MAX_FILE_BYTES ? null : TextFiles.decode(bytes);
+                    if (text != null) {
+                        learn(name, restricted, text);
+                    }
+                    if (restricted) {
+                        restrictedNames.add(name);
+                    }
+                    if (include) {
+                        add(directory + "/module/" + name, text, obstacle(name));
+                    }
+                });
             } catch (IOException e) {
                 omitted.put(directory, saved.archive() + " cannot be read: " + e.getMessage());
             }

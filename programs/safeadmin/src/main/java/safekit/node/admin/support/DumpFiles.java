@@ -58,11 +58,10 @@ final class DumpFiles {
     synchronized void start(String what, Task task) {
         tasks.put(
                 what,
-                deadline.start(
-                        () -> {
-                            task.run();
-                            return what;
-                        }));
+                deadline.start(() -> {
+                    task.run();
+                    return what;
+                }));
     }
 
     /** Starts work whose result tasks wait for, with the same deadline. */
@@ -132,14 +131,13 @@ final class DumpFiles {
         synchronized (this) {
             started = new LinkedHashMap<>(tasks);
         }
-        started.forEach(
-                (what, task) -> {
-                    try {
-                        var _ = task.await();
-                    } catch (CommandFailed failed) {
-                        fail(what, failed.sentence());
-                    }
-                });
+        started.forEach((what, task) -> {
+            try {
+                var _ = task.await();
+            } catch (CommandFailed failed) {
+                fail(what, failed.sentence());
+            }
+        });
         return result();
     }
 
@@ -148,9 +146,8 @@ final class DumpFiles {
         failures.forEach(
                 (what, why) -> byCause.computeIfAbsent(why, _ -> new ArrayList<>()).add(what));
         var warnings = new ArrayList<String>();
-        byCause.forEach(
-                (why, names) ->
-                        warnings.add("missing %s: %s".formatted(String.join(", ", names), why)));
+        byCause.forEach((why, names) ->
+                warnings.add("missing %s: %s".formatted(String.join(", ", names), why)));
         var report = new StringBuilder();
         failures.forEach((what, why) -> report.append("FAILED   %s: %s\n".formatted(what, why)));
         omissions.forEach((what, why) -> report.append("OMITTED  %s: %s\n".formatted(what, why)));

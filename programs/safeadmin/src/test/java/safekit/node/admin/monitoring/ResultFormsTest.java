@@ -47,7 +47,8 @@ class ResultFormsTest {
                         "copy":"good","percent":-1,"rule":"","end":"runs","why":""},\
                         {"node":"node2","state":"SECOND","substate":"Ready",\
                         "copy":"good","percent":-1,"rule":"","end":"runs","why":""}]}],\
-                        "matters":[]}""");
+                        "matters":[]}\
+                        """);
         assertThat(Json.write(status(new Member("node2", "it is off", List.of()))))
                 .contains(
                         """
@@ -55,7 +56,8 @@ class ResultFormsTest {
                         "what":"node2 is unreachable: it is off",\
                         "cause":"Check that it is powered on, that its network is up and that safeadmin is running.",\
                         "steps":[{"when":"","node":"node2","command":"safekit status",\
-                        "action":{"operation":"status","module":"","arguments":{}}}],""");
+                        "action":{"operation":"status","module":"","arguments":{}}}],\
+                        """);
     }
 
     @Test

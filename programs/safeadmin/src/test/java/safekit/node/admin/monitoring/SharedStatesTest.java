@@ -23,12 +23,11 @@ class SharedStatesTest {
     void requests_that_arrive_during_a_question_share_the_next_answer() throws Exception {
         var answers = new Semaphore(0);
         var states =
-                new SharedStates(
-                        _ -> {
-                            int number = questions.incrementAndGet();
-                            answers.acquireUninterruptibly();
-                            return number == 1 ? BEFORE : AFTER;
-                        });
+                new SharedStates(_ -> {
+                    int number = questions.incrementAndGet();
+                    answers.acquireUninterruptibly();
+                    return number == 1 ? BEFORE : AFTER;
+                });
         var requests = new ArrayList<FutureTask<DisplayState>>();
         for (int i = 0; i < 5; i++) {
             var request = new FutureTask<>(() -> states.of("db"));
@@ -50,13 +49,12 @@ class SharedStatesTest {
     @Test
     void a_later_request_gets_neither_an_earlier_answer_nor_an_earlier_failure() throws Exception {
         var states =
-                new SharedStates(
-                        _ ->
-                                switch (questions.incrementAndGet()) {
-                                    case 1 -> BEFORE;
-                                    case 2 -> throw new IOException("no answer");
-                                    default -> AFTER;
-                                });
+                new SharedStates(_ ->
+                        switch (questions.incrementAndGet()) {
+                            case 1 -> BEFORE;
+                            case 2 -> throw new IOException("no answer");
+                            default -> AFTER;
+                        });
         assertThat(states.of("db")).isEqualTo(BEFORE);
         assertThatThrownBy(() -> states.of("db")).hasMessage("no answer");
         assertThat(states.of("db")).isEqualTo(AFTER);

@@ -14,7 +14,8 @@ class StoredRecordsTest {
             """
             {"plan":{"module":"db","moduleId":1,"node":"node3","directory":"/store","compression":true,\
             "megabits":50,"keepHours":48,"addresses":["10.2.0.126"],"macros":["PORT=5433"]},\
-            "epochMillis":1798985131200,"point":"","lossless":true,"receiver":"node1","returned":true}""";
+            "epochMillis":1798985131200,"point":"","lossless":true,"receiver":"node1","returned":true}\
+            """;
 
     @Test
     void a_promotion_and_its_plan_keep_their_format() throws IOException {

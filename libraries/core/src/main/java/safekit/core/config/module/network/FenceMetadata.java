@@ -144,20 +144,17 @@ public final class FenceMetadata {
                         hint.isEmpty() ? manual : hint);
             }
         }
-        parameters.forEach(
-                (name, declared) -> {
-                    if (isRequired(declared)
-                            && !given.contains(name)
-                            && !given.contains(declared.value("obsoletes"))) {
-                        findings.error(
-                                device.source().at(),
-                                "the device of %s lacks the parameter '%s'"
-                                        .formatted(device.node(), name),
-                                "it is one of the required parameters of " + agent,
-                                "add <param name=\"%s\" value=\"...\"/>; %s"
-                                        .formatted(name, manual));
-                    }
-                });
+        parameters.forEach((name, declared) -> {
+            if (isRequired(declared)
+                    && !given.contains(name)
+                    && !given.contains(declared.value("obsoletes"))) {
+                findings.error(
+                        device.source().at(),
+                        "the device of %s lacks the parameter '%s'".formatted(device.node(), name),
+                        "it is one of the required parameters of " + agent,
+                        "add <param name=\"%s\" value=\"...\"/>; %s".formatted(name, manual));
+            }
+        });
     }
 
     /** A deprecated name is required only as an alternative to the name that obsoletes it. */

@@ -59,13 +59,12 @@ public record ReplicatedDirectory(
     public String replicatedPart() {
         String left =
                 exclusions.stream()
-                        .map(
-                                each ->
-                                        switch (each) {
-                                            case ExcludedPath(var path, var _) -> "/" + path;
-                                            case ExcludedPattern(var text, var inverted, var _) ->
-                                                    (inverted ? "!" : "~") + text;
-                                        })
+                        .map(each ->
+                                switch (each) {
+                                    case ExcludedPath(var path, var _) -> "/" + path;
+                                    case ExcludedPattern(var text, var inverted, var _) ->
+                                            (inverted ? "!" : "~") + text;
+                                })
                         .sorted()
                         .distinct()
                         .map(each -> "\0" + each)

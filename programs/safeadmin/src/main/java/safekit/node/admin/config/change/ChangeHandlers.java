@@ -121,12 +121,11 @@ public final class ChangeHandlers {
                 undo
                         ? lastUpdate(record, call)
                         : origins.of(module)
-                                .orElseThrow(
-                                        () ->
-                                                new CommandFailed(
-                                                        Code.UNSUPPORTED,
-                                                        call.module()
-                                                                + " was not made from one of SafeKit's generic or published templates"));
+                                .orElseThrow(() ->
+                                        new CommandFailed(
+                                                Code.UNSUPPORTED,
+                                                call.module()
+                                                        + " was not made from one of SafeKit's generic or published templates"));
         if (undo
                 && hasAddedServices(call)
                 && wanted.origin().files().containsKey(STOP_SERVICES)
@@ -168,10 +167,8 @@ public final class ChangeHandlers {
             TemplateFiles active = TemplateOrigins.read(module.active(), paths);
             if (!undo
                     && paths.stream()
-                            .anyMatch(
-                                    each ->
-                                            !active.text(each)
-                                                    .equals(update.before().text(each)))) {
+                            .anyMatch(each ->
+                                    !active.text(each).equals(update.before().text(each)))) {
                 DurableFile.writePrivately(
                         record,
                         (update.after().print() + update.before().print())

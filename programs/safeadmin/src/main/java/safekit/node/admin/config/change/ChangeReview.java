@@ -132,10 +132,8 @@ public record ChangeReview(DaemonContext context, Call call) {
         StaticChanges.between(before, next).forEach(each -> lines.add(each.sentence()));
         // The active configuration also has the checkers that are generated from its addresses.
         StaticChanges.live(before, next).stream()
-                .filter(
-                        each ->
-                                !each.after().isEmpty()
-                                        || !each.path().matches(".*/check/(ip|intf)"))
+                .filter(each ->
+                        !each.after().isEmpty() || !each.path().matches(".*/check/(ip|intf)"))
                 .forEach(each -> lines.add(each.sentence()));
         lines.add("For all edits, including scripts, see safekit confdiff -m " + call.module());
         return lines;

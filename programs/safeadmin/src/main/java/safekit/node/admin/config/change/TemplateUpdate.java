@@ -161,12 +161,8 @@ record TemplateUpdate(TemplateFiles before, TemplateFiles after, List<String> li
     /** The console reads the paths from the cause. */
     private static CommandFailed conflict(Map<String, List<String>> conflicts) {
         var details = new StringBuilder();
-        conflicts.forEach(
-                (path, lines) ->
-                        details.append("\n")
-                                .append(path)
-                                .append(":\n")
-                                .append(String.join("\n", lines)));
+        conflicts.forEach((path, lines) ->
+                details.append("\n").append(path).append(":\n").append(String.join("\n", lines)));
         return new CommandFailed(
                         Code.CONFLICT,
                         "nothing was changed, because the update conflicts with your edits in "

@@ -109,16 +109,15 @@ public final class MissedConfigurations {
         // A module that runs could not go back to the former configuration.
         Poll.until(deliveryEnd.remaining(), POLL, () -> !deliveries.isActive(module));
         Future<?> done =
-                later.submit(
-                        () -> {
-                            retries.remove(module);
-                            lastWarning.remove(module);
-                            if (!advance(module) && !lastWarning.containsKey(module)) {
-                                // A newer version may follow the one that was interrupted.
-                                boolean _ = advance(module);
-                            }
-                            endOrphan(module);
-                        });
+                later.submit(() -> {
+                    retries.remove(module);
+                    lastWarning.remove(module);
+                    if (!advance(module) && !lastWarning.containsKey(module)) {
+                        // A newer version may follow the one that was interrupted.
+                        boolean _ = advance(module);
+                    }
+                    endOrphan(module);
+                });
         Interrupts.run(() -> awaitCatchUp(module, done));
     }
 

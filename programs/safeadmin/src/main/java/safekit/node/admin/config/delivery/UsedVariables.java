@@ -28,12 +28,11 @@ public record UsedVariables(Map<String, String> values) {
         var used = new TreeMap<String, String>();
         for (Path tree : List.of(module.current(), module.active())) {
             String text = Configuration.xmlText(tree.resolve("conf/userconfig.xml"));
-            environment.forEach(
-                    (name, value) -> {
-                        if (text != null && text.contains("%" + name + "%")) {
-                            used.put(name, value);
-                        }
-                    });
+            environment.forEach((name, value) -> {
+                if (text != null && text.contains("%" + name + "%")) {
+                    used.put(name, value);
+                }
+            });
         }
         return new UsedVariables(used);
     }

@@ -89,14 +89,10 @@ public final class SameApplication {
         return new PrimarySample(
                 OwnNode.shortName(),
                 config.directories().stream()
-                        .flatMap(
-                                each ->
-                                        open.stream()
-                                                .filter(
-                                                        file ->
-                                                                Paths.contains(
-                                                                        each.directory(), file))
-                                                .limit(MAX_FILES_PER_DIRECTORY))
+                        .flatMap(each ->
+                                open.stream()
+                                        .filter(file -> Paths.contains(each.directory(), file))
+                                        .limit(MAX_FILES_PER_DIRECTORY))
                         .toList(),
                 pages,
                 unfit);
@@ -119,11 +115,10 @@ public final class SameApplication {
     /** The HTTP checkers of the primary. */
     public static List<Checker.Http> pages(ModuleConfig config) {
         return config.checkers().stream()
-                .filter(
-                        each ->
-                                each instanceof Checker.Http
-                                        && (each.when() == Checker.When.PRIM
-                                                || each.when() == Checker.When.BOTH))
+                .filter(each ->
+                        each instanceof Checker.Http
+                                && (each.when() == Checker.When.PRIM
+                                        || each.when() == Checker.When.BOTH))
                 .map(Checker.Http.class::cast)
                 .toList();
     }
@@ -137,10 +132,9 @@ public final class SameApplication {
                 .flatMap(pid -> Stream.ofNullable(ProcessFiles.of(pid, mounts)))
                 .flatMap(each -> each.written().stream())
                 .map(Path::toString)
-                .filter(
-                        file ->
-                                config.directories().stream()
-                                        .anyMatch(each -> Paths.contains(each.directory(), file)))
+                .filter(file ->
+                        config.directories().stream()
+                                .anyMatch(each -> Paths.contains(each.directory(), file)))
                 .distinct()
                 .filter(file -> DataFiles.isData(file) && new File(file).length() > 0)
                 .sorted()

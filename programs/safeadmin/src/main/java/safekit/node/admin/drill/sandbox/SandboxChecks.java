@@ -91,10 +91,8 @@ final class SandboxChecks {
     private List<Checker> ofApplication() {
         return config.checkers().stream()
                 .filter(each -> !(each instanceof Checker.Ip))
-                .filter(
-                        each ->
-                                each.when() == Checker.When.PRIM
-                                        || each.when() == Checker.When.BOTH)
+                .filter(each ->
+                        each.when() == Checker.When.PRIM || each.when() == Checker.When.BOTH)
                 .toList();
     }
 

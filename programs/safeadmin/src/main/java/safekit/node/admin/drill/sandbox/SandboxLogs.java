@@ -90,21 +90,18 @@ final class SandboxLogs {
                         1,
                         LINES_PER_LOG);
         var lines = new ArrayList<String>();
-        logs.forEach(
-                (name, text) -> {
-                    List<String> all = application.masked(text).strip().lines().toList();
-                    if (!all.isEmpty()) {
-                        lines.add("==> " + name + " <==");
-                        lines.addAll(all.subList(Math.max(0, all.size() - each), all.size()));
-                    }
-                });
+        logs.forEach((name, text) -> {
+            List<String> all = application.masked(text).strip().lines().toList();
+            if (!all.isEmpty()) {
+                lines.add("==> " + name + " <==");
+                lines.addAll(all.subList(Math.max(0, all.size() - each), all.size()));
+            }
+        });
         return lines.stream()
                 .limit(MAX_LINES)
-                .map(
-                        line ->
-                                ErrorLines.printable(
-                                        line.substring(
-                                                0, Math.min(line.length(), MAX_LINE_LENGTH))))
+                .map(line ->
+                        ErrorLines.printable(
+                                line.substring(0, Math.min(line.length(), MAX_LINE_LENGTH))))
                 .toList();
     }
 

@@ -46,13 +46,9 @@ record SandboxMounts(List<String> overlaid, List<String> missing) {
     static SandboxMounts of(MountTable table, List<String> data, List<String> needed) {
         List<String> disks =
                 table.mounts().stream()
-                        .filter(
-                                mount ->
-                                        needed.stream()
-                                                .anyMatch(
-                                                        path ->
-                                                                Path.of(path)
-                                                                        .startsWith(mount.point())))
+                        .filter(mount ->
+                                needed.stream()
+                                        .anyMatch(path -> Path.of(path).startsWith(mount.point())))
                         .map(Mount::source)
                         .toList();
         var overlaid = new ArrayList<>(List.of("/"));

@@ -248,17 +248,12 @@ public final class SandboxRun {
 
     private synchronized void finish(Optional<IsolatedDrillFailure> failure) throws IOException {
         drill =
-                failure.map(
-                                each ->
-                                        new IsolatedDrillFailure(
-                                                each.finding(), logs.quote(each.quote())))
-                        .map(
-                                each ->
-                                        drill.endedBy(
-                                                each.toProblem(
-                                                        request.setup(),
-                                                        config,
-                                                        request.missingMounts())))
+                failure.map(each ->
+                                new IsolatedDrillFailure(each.finding(), logs.quote(each.quote())))
+                        .map(each ->
+                                drill.endedBy(
+                                        each.toProblem(
+                                                request.setup(), config, request.missingMounts())))
                         .orElse(drill.passed());
         FILES.write(
                 new Progress(

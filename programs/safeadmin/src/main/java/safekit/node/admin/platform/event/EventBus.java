@@ -146,11 +146,10 @@ public final class EventBus implements AutoCloseable {
     /** The last known state of a module on this node; null if it is not configured. */
     public @Nullable String state(String module) {
         List<Event> states =
-                buffer.current(
-                        event ->
-                                event.type() == Event.Type.STATE
-                                        && isLocal(event)
-                                        && module.equals(event.module()));
+                buffer.current(event ->
+                        event.type() == Event.Type.STATE
+                                && isLocal(event)
+                                && module.equals(event.module()));
         return states.isEmpty() ? null : states.getFirst().state();
     }
 

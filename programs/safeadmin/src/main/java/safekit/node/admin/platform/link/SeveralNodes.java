@@ -158,15 +158,14 @@ record SeveralNodes(NodeSession.Opener sessions) {
         }
 
         private void enqueue(Output output) {
-            Interrupts.run(
-                    () -> {
-                        while (!abandoned) {
-                            if (room.tryAcquire(cost(output), 1, TimeUnit.SECONDS)) {
-                                queue.add(output);
-                                return;
-                            }
-                        }
-                    });
+            Interrupts.run(() -> {
+                while (!abandoned) {
+                    if (room.tryAcquire(cost(output), 1, TimeUnit.SECONDS)) {
+                        queue.add(output);
+                        return;
+                    }
+                }
+            });
         }
 
         private int cost(Output output) {

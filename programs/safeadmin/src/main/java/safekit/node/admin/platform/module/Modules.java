@@ -202,15 +202,14 @@ public record Modules(Home home) {
         return services.stream()
                 .filter(each -> each.equals(name) || each.equals(name + ".service"))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new CommandFailed(
-                                                Problem.Code.NOT_FOUND,
-                                                "%s has no service '%s'".formatted(module, name))
-                                        .because(
-                                                "it has "
-                                                        + (services.isEmpty()
-                                                                ? "none"
-                                                                : String.join(", ", services))));
+                .orElseThrow(() ->
+                        new CommandFailed(
+                                        Problem.Code.NOT_FOUND,
+                                        "%s has no service '%s'".formatted(module, name))
+                                .because(
+                                        "it has "
+                                                + (services.isEmpty()
+                                                        ? "none"
+                                                        : String.join(", ", services))));
     }
 }

@@ -248,16 +248,15 @@ public final class Requirements {
                                 .formatted(directory));
             } else if (!label.text().isEmpty() && !replicated.hasImage()) {
                 label.otherTypeBelow(directory)
-                        .ifPresent(
-                                other ->
-                                        findings.warning(
-                                                replicated.source().of("dir"),
-                                                "%s has files with another SELinux type, such as %s"
-                                                        .formatted(directory, other),
-                                                "on the primary all its files have the label "
-                                                        + label.text()
-                                                        + ", which may forbid uploads or CGI programs",
-                                                "replicate those directories separately, or use an image, which keeps each file's label"));
+                        .ifPresent(other ->
+                                findings.warning(
+                                        replicated.source().of("dir"),
+                                        "%s has files with another SELinux type, such as %s"
+                                                .formatted(directory, other),
+                                        "on the primary all its files have the label "
+                                                + label.text()
+                                                + ", which may forbid uploads or CGI programs",
+                                        "replicate those directories separately, or use an image, which keeps each file's label"));
             }
         } catch (IOException refused) {
             findings.error(

@@ -196,11 +196,10 @@ public final class ModuleProxy {
         @Override
         public void heard(String ident, Heartbeat heartbeat) {
             boolean _ =
-                    mailbox.offer(
-                            () -> {
-                                lastHeartbeatAt = BootClock.nanos();
-                                execute(HeartbeatProxy.heard(state, lastHeartbeatAt, heartbeat));
-                            });
+                    mailbox.offer(() -> {
+                        lastHeartbeatAt = BootClock.nanos();
+                        execute(HeartbeatProxy.heard(state, lastHeartbeatAt, heartbeat));
+                    });
         }
 
         @Override

@@ -94,12 +94,9 @@ public final class StoredRecords implements Records, AutoCloseable {
         try {
             return ResourceStore.current(home.module(module).resources()).stream()
                     .sorted(Comparator.comparing(each -> !FIRST.contains(each.name())))
-                    .map(
-                            each ->
-                                    new Resource(
-                                            each.name(),
-                                            each.value(),
-                                            Dates.toSecond(each.dateMicros())))
+                    .map(each ->
+                            new Resource(
+                                    each.name(), each.value(), Dates.toSecond(each.dateMicros())))
                     .toList();
         } catch (SQLException unreadable) {
             return List.of();

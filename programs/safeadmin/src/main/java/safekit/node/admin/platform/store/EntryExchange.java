@@ -118,14 +118,13 @@ final class EntryExchange implements AutoCloseable {
     void distribute(Reporter reporter) throws IOException {
         SharedState before = store.state();
         Map<String, String> failures = exchangeWithAll();
-        failures.forEach(
-                (node, reason) ->
-                        reporter.warn(
-                                Refusal.UNKNOWN_OPERATION.isIn(reason)
-                                        ? "%s runs a version without the web service. It gets the web accounts and settings after its upgrade."
-                                                .formatted(node)
-                                        : "%s keeps its former web accounts and settings until it can be reached: %s"
-                                                .formatted(node, reason)));
+        failures.forEach((node, reason) ->
+                reporter.warn(
+                        Refusal.UNKNOWN_OPERATION.isIn(reason)
+                                ? "%s runs a version without the web service. It gets the web accounts and settings after its upgrade."
+                                        .formatted(node)
+                                : "%s keeps its former web accounts and settings until it can be reached: %s"
+                                        .formatted(node, reason)));
         if (!before.isEmpty() && !store.state().lineage().equals(before.lineage())) {
             reporter.warn(
                     "The web service was already set up on another node, whose accounts and settings have replaced those of this node. Run the command again.");
@@ -229,12 +228,11 @@ final class EntryExchange implements AutoCloseable {
             List<String> due =
                     differing(online.stream().filter(node -> !older.contains(node)).toList());
             Map<String, String> failures = exchangeWith(due, peers.members());
-            failures.forEach(
-                    (node, reason) -> {
-                        if (Refusal.UNKNOWN_OPERATION.isIn(reason)) {
-                            older.add(node);
-                        }
-                    });
+            failures.forEach((node, reason) -> {
+                if (Refusal.UNKNOWN_OPERATION.isIn(reason)) {
+                    older.add(node);
+                }
+            });
             failures.values().removeIf(reason -> Refusal.UNKNOWN_OPERATION.isIn(reason));
             return failures.isEmpty() ? "" : failures.toString();
         } catch (IOException e) {

@@ -193,12 +193,11 @@ public final class MembershipPublisher {
     /** The running modules that cannot be in this cluster, or have not yet said that they can. */
     public Set<String> behind(String cluster) {
         var names = new TreeSet<String>();
-        processes.forEach(
-                (module, registration) -> {
-                    if (!registration.cluster().equals(cluster)) {
-                        names.add(module);
-                    }
-                });
+        processes.forEach((module, registration) -> {
+            if (!registration.cluster().equals(cluster)) {
+                names.add(module);
+            }
+        });
         return names;
     }
 

@@ -126,10 +126,9 @@ public record KnownNodes(
     public boolean othersHaveAddress(String module, String host) {
         return members.others().stream()
                 .flatMap(table -> table.modules().stream())
-                .anyMatch(
-                        each ->
-                                each.name().equals(module)
-                                        && SharedSettings.hasAddress(each.shared(), host));
+                .anyMatch(each ->
+                        each.name().equals(module)
+                                && SharedSettings.hasAddress(each.shared(), host));
     }
 
     /** The unreachable nodes, each with the reason if it is known. */

@@ -164,10 +164,8 @@ public final class MirrorPairs {
             String node = table.confinfo().node();
             boolean hasMirror =
                     table.modules().stream()
-                            .anyMatch(
-                                    each ->
-                                            each.name().equals(module)
-                                                    && each.mode() == Mode.MIRROR);
+                            .anyMatch(each ->
+                                    each.name().equals(module) && each.mode() == Mode.MIRROR);
             Integer other = table.peers().get(module);
             if (hasMirror) {
                 boolean hasPeer = other != null && other < nodes.size();

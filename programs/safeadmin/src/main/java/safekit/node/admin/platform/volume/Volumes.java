@@ -82,11 +82,10 @@ public final class Volumes {
     /** The mount points that held a directory at the last start, and are not mounted now. */
     public List<String> unmounted() {
         return stored.entrySet().stream()
-                .filter(
-                        each ->
-                                current.containsKey(each.getKey())
-                                        && current.get(each.getKey()).mountPoint().length()
-                                                < each.getValue().mountPoint().length())
+                .filter(each ->
+                        current.containsKey(each.getKey())
+                                && current.get(each.getKey()).mountPoint().length()
+                                        < each.getValue().mountPoint().length())
                 .map(each -> each.getValue().mountPoint())
                 .distinct()
                 .toList();

@@ -37,11 +37,10 @@ public final class ReceiverMain {
      * Receivers.Order}. It prints {@link #READY} or an error.
      */
     public static void main(String[] arguments) throws IOException {
-        Thread.setDefaultUncaughtExceptionHandler(
-                (_, bug) -> {
-                    LOG.log(System.Logger.Level.ERROR, "the replica's receiver has failed", bug);
-                    Runtime.getRuntime().halt(1);
-                });
+        Thread.setDefaultUncaughtExceptionHandler((_, bug) -> {
+            LOG.log(System.Logger.Level.ERROR, "the replica's receiver has failed", bug);
+            Runtime.getRuntime().halt(1);
+        });
         try {
             var input =
                     new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

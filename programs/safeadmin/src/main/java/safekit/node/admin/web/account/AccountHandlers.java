@@ -295,11 +295,10 @@ public record AccountHandlers(Accounts accounts, SharedEntries entries) {
 
     private void deleteKey(Call call) throws IOException, CommandFailed {
         String name = call.get(KEY_NAME);
-        accounts.change(
-                () -> {
-                    accounts.keys().delete(name);
-                    return true;
-                });
+        accounts.change(() -> {
+            accounts.keys().delete(name);
+            return true;
+        });
         call.step("Deleted the API key " + name);
         entries.distribute(call);
     }

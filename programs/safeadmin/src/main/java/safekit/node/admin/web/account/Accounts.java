@@ -153,13 +153,12 @@ public final class Accounts {
      * @param value empty for a definition without a value; null removes the definition
      */
     public void define(String name, @Nullable String value) throws CommandFailed {
-        change(
-                () -> {
-                    String current = files.httpd();
-                    String text = current == null ? DefineLines.DEFAULT_FILE : current;
-                    files.changeHttpd(current, withDefine(text, name, value));
-                    return true;
-                });
+        change(() -> {
+            String current = files.httpd();
+            String text = current == null ? DefineLines.DEFAULT_FILE : current;
+            files.changeHttpd(current, withDefine(text, name, value));
+            return true;
+        });
     }
 
     private String withDefine(String text, String name, @Nullable String value)
@@ -180,12 +179,11 @@ public final class Accounts {
 
     /** Makes the edits of the three files shared entries. Fails if one of the files is broken. */
     public void reload() throws CommandFailed {
-        change(
-                () -> {
-                    UserFiles _ = files.users();
-                    files.importHttpd();
-                    return files.importUsers();
-                });
+        change(() -> {
+            UserFiles _ = files.users();
+            files.importHttpd();
+            return files.importUsers();
+        });
     }
 
     /** All names of user.conf and group.conf. */
@@ -204,20 +202,18 @@ public final class Accounts {
     }
 
     void changeUser(String name, UserChange decision) throws CommandFailed {
-        change(
-                () -> {
-                    UserFiles current = files.importUsers();
-                    User user = decision.apply(current.users());
-                    if (!current.users().containsKey(name)) {
-                        checkName("a user", name);
-                    }
-                    var wanted = new TreeMap<>(current.entries());
-                    wanted.compute(
-                            UserFiles.key(name), (_, _) -> user == null ? null : user.encode());
-                    Map<String, String> next = current.updated(current.entries(), wanted).entries();
-                    store.put(SharedState.differences(current.entries(), next), next);
-                    return files.users();
-                });
+        change(() -> {
+            UserFiles current = files.importUsers();
+            User user = decision.apply(current.users());
+            if (!current.users().containsKey(name)) {
+                checkName("a user", name);
+            }
+            var wanted = new TreeMap<>(current.entries());
+            wanted.compute(UserFiles.key(name), (_, _) -> user == null ? null : user.encode());
+            Map<String, String> next = current.updated(current.entries(), wanted).entries();
+            store.put(SharedState.differences(current.entries(), next), next);
+            return files.users();
+        });
     }
 
     /** Work on the files and the store. */
@@ -228,12 +224,11 @@ public final class Accounts {
     /** Makes a change, and also shares the edits of the files that are not broken. */
     <T> T change(Work<T> work) throws CommandFailed {
         try {
-            return locked(
-                    () -> {
-                        T result = work.run();
-                        importValidEdits();
-                        return result;
-                    });
+            return locked(() -> {
+                T result = work.run();
+                importValidEdits();
+                return result;
+            });
         } finally {
             entries.changed();
         }

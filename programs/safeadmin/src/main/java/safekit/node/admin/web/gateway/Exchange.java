@@ -129,13 +129,12 @@ final class Exchange {
 
     /** An answer that is never abandoned, so that an action outlives its connection. */
     Answer unabandonable(Consumer<Output> copy) {
-        return answerTo(
-                message -> {
-                    if (message instanceof Output output) {
-                        copy.accept(output);
-                        answer.pass(output);
-                    }
-                });
+        return answerTo(message -> {
+            if (message instanceof Output output) {
+                copy.accept(output);
+                answer.pass(output);
+            }
+        });
     }
 
     int reply(Result result) {

@@ -105,11 +105,10 @@ final class GatewaySocket implements AutoCloseable {
         }
         connections.add(connection);
         try {
-            workers.execute(
-                    () -> {
-                        connection.serve();
-                        connections.remove(connection);
-                    });
+            workers.execute(() -> {
+                connection.serve();
+                connections.remove(connection);
+            });
         } catch (RejectedExecutionException | OutOfMemoryError noThread) {
             connections.remove(connection);
             connection.turnAway();

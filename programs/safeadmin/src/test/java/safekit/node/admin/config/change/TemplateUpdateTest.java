@@ -149,13 +149,11 @@ class TemplateUpdateTest {
         TemplateFiles current = ReleasedTemplates.current(name);
         assertThat(ReleasedTemplates.named(name))
                 .isNotEmpty()
-                .allSatisfy(
-                        old -> {
-                            var update = new TemplateOrigins.Update(old, current);
-                            String next = update.keepingDurability().latest().text(XML);
-                            assertThat(Durability.weakenings(rfs(old.text(XML)), rfs(next)))
-                                    .isEmpty();
-                        });
+                .allSatisfy(old -> {
+                    var update = new TemplateOrigins.Update(old, current);
+                    String next = update.keepingDurability().latest().text(XML);
+                    assertThat(Durability.weakenings(rfs(old.text(XML)), rfs(next))).isEmpty();
+                });
     }
 
     private static Rfs rfs(String xml) {

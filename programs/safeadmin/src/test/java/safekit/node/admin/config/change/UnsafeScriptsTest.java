@@ -75,10 +75,8 @@ class UnsafeScriptsTest {
             for (String name : fault.templates()) {
                 assertThat(releases)
                         .as("%s in %s", fault, name)
-                        .anyMatch(
-                                each ->
-                                        ReleasedTemplates.nameOf(each).equals(name)
-                                                && fault.isIn(each));
+                        .anyMatch(each ->
+                                ReleasedTemplates.nameOf(each).equals(name) && fault.isIn(each));
                 assertThat(known.in(ReleasedTemplates.current(name))).as(name).isEmpty();
             }
         }

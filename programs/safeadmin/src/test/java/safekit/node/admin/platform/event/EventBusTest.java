@@ -52,11 +52,10 @@ class EventBusTest {
     void a_blocked_subscriber_delays_nobody_and_reloads() throws InterruptedException {
         var blocked = new LinkedBlockingQueue<Event>();
         var release = new CompletableFuture<@Nullable Void>();
-        follow(
-                event -> {
-                    blocked.add(event);
-                    release.join();
-                });
+        follow(event -> {
+            blocked.add(event);
+            release.join();
+        });
         follow(events::add);
         await(blocked, Event.Type.RESET);
         await(events, Event.Type.SYNCED);
@@ -174,13 +173,8 @@ class EventBusTest {
 
     private void follow(Consumer<Event> sink) {
         var _ =
-                start(
-                        () ->
-                                bus.follow(
-                                        null,
-                                        _ -> true,
-                                        () -> false,
-                                        events -> events.forEach(sink)));
+                start(() ->
+                        bus.follow(null, _ -> true, () -> false, events -> events.forEach(sink)));
     }
 
     private void publishJob(long id, State state) {

@@ -216,15 +216,13 @@ class SeveralNodesTest {
             var back =
                     Thread.ofPlatform()
                             .daemon()
-                            .start(
-                                    () -> {
-                                        try {
-                                            server.getInputStream()
-                                                    .transferTo(caller.getOutputStream());
-                                        } catch (IOException e) {
-                                            throw new IllegalStateException(e);
-                                        }
-                                    });
+                            .start(() -> {
+                                try {
+                                    server.getInputStream().transferTo(caller.getOutputStream());
+                                } catch (IOException e) {
+                                    throw new IllegalStateException(e);
+                                }
+                            });
             InputStream in = caller.getInputStream();
             for (int next = in.read(); next >= 0; next = in.read()) {
                 recorded.write(next);
@@ -278,9 +276,9 @@ class SeveralNodesTest {
         assertThat(screen)
                 .hasToString(
                         """
-                {"nodes":[{"node":"node1","exitCode":0,"result":{"value":"up"}},\
-                {"node":"node2","exitCode":4,"text":"node2 did get\\n"}]}
-                """);
+                        {"nodes":[{"node":"node1","exitCode":0,"result":{"value":"up"}},\
+                        {"node":"node2","exitCode":4,"text":"node2 did get\\n"}]}
+                        """);
 
         close();
         var unreachable = new Screen();

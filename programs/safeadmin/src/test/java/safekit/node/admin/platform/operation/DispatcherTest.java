@@ -157,15 +157,15 @@ class DispatcherTest {
         assertThat(terminal.out)
                 .hasToString(
                         """
-                {"problem":{"code":"CONFLICT","message":"db does not stop","cause":"a script hangs",\
-                "advice":"use safekit forcestop -m db","nextSteps":["safekit forcestop -m db"]}}
-                """);
+                        {"problem":{"code":"CONFLICT","message":"db does not stop","cause":"a script hangs",\
+                        "advice":"use safekit forcestop -m db","nextSteps":["safekit forcestop -m db"]}}
+                        """);
         assertThat(terminal.err)
                 .hasToString(
                         """
-                asked the module
-                Error: db does not stop: a script hangs; use safekit forcestop -m db
-                """);
+                        asked the module
+                        Error: db does not stop: a script hangs; use safekit forcestop -m db
+                        """);
     }
 
     @Test
@@ -225,10 +225,9 @@ class DispatcherTest {
         handlers.addAction(
                 ControlOperations.SWAP,
                 call ->
-                        call.followUp(
-                                _ -> {
-                                    throw new CommandFailed(Problem.Code.FAILED, settled.join());
-                                }));
+                        call.followUp(_ -> {
+                            throw new CommandFailed(Problem.Code.FAILED, settled.join());
+                        }));
 
         assertThat(run(ADMIN, "swap", "module=db").code).isZero();
         JobSummary job = jobEvents.take();

@@ -131,13 +131,9 @@ class AccountsTest {
                 .hasMessageContaining("safekit user passwd old");
         assertThatThrownBy(() -> node.run(USER_REMOVE.arguments().with(USER_NAME, "old")))
                 .hasMessageContaining("last user with the role Admin");
-        assertThatThrownBy(
-                        () ->
-                                node.run(
-                                        USER_ROLE
-                                                .arguments()
-                                                .with(USER_NAME, "old")
-                                                .with(ROLE, "Monitor")))
+        assertThatThrownBy(() ->
+                        node.run(
+                                USER_ROLE.arguments().with(USER_NAME, "old").with(ROLE, "Monitor")))
                 .hasMessageContaining("last user with the role Admin");
         assertThatThrownBy(() -> node.run(USER_REMOVE.arguments().with(USER_NAME, "eve")))
                 .hasMessageContaining("there is no user eve");

@@ -141,12 +141,11 @@ class CertificatesTest {
         CertifiedKey next = openssl.issue(null, List.of("node2"), now()).ca();
         var changed = new CountDownLatch(1);
         String fingerprint = X509.fingerprint(X509.der(next.certificate()));
-        certificates.addListener(
-                () -> {
-                    if (certificates.fingerprint().equals(fingerprint)) {
-                        changed.countDown();
-                    }
-                });
+        certificates.addListener(() -> {
+            if (certificates.fingerprint().equals(fingerprint)) {
+                changed.countDown();
+            }
+        });
 
         try (var board = new ProblemBoard();
                 Certificates running = certificates) {
