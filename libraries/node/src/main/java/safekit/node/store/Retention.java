@@ -32,9 +32,10 @@ final class Retention {
         String text =
                 """
                 SELECT CASE WHEN coalesce(min(date) FILTER (WHERE date >= ?1), ?2) - max(date) FILTER (WHERE date < ?1) > ?3
-                    THEN max(date) FILTER (WHERE date < ?1) ELSE ?2 END FROM\s\
+                    THEN max(date) FILTER (WHERE date < ?1) ELSE ?2 END
+                FROM %s
                 """
-                        + table;
+                        .formatted(table);
         return Sqlite.query(
                         connection,
                         row -> row.getLong(1),
