@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,6 +99,11 @@ class MaintenanceTest extends OnServers {
         node2.order("maintenance", "off");
         node1.logged(RESTARTED).becomes("PRIM Ready");
         assertThat(applicationRuns(node1)).isTrue();
+
+        // The checker's refused restart belonged to the maintenance that has ended.
+        Set<Long> application = node1.host().processes("myapp").keySet();
+        run(node1, "true").orThrow();
+        assertThat(node1.host().processes("myapp")).containsOnlyKeys(application);
     }
 
     @Test

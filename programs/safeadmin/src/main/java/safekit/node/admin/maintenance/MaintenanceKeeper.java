@@ -357,8 +357,11 @@ public final class MaintenanceKeeper implements AutoCloseable {
         if ((observing || !confirmed) && supervisor.runs(name)) {
             seen = ask(name, directive);
         }
+        if (!observing) {
+            refusals.remove(name); // It must not count against the next maintenance.
+        }
         Deadline refusal = refusals.get(name);
-        if (observing && refusal != null && !refusal.hasPassed()) {
+        if (refusal != null && !refusal.hasPassed()) {
             seen = new Observation(Observation.Result.FAILED, "a checker asks for a restart");
         }
         applied.put(name, directive);
