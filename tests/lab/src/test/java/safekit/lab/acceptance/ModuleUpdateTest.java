@@ -49,8 +49,7 @@ class ModuleUpdateTest extends OnServers {
                 Await.until("status warns", PROGRESS, () -> status(node).contains(WARNING));
                 assertThat(status(node)).contains("bin/server", "\"safekit module update -m db\"");
             }
-            assertThat(untrusted(second, copies.resolve("old")).out())
-                    .contains("PG_VERSION: the decoy's text is in");
+            copyActiveFiles(second, copies.resolve("old"));
 
             String started = query(STARTED).orThrow().out();
             first.order("module", "update", "--yes");
@@ -61,7 +60,7 @@ class ModuleUpdateTest extends OnServers {
                 Await.until("status is clean", PROGRESS, () -> node.attempt("status").succeeded());
                 assertThat(status(node)).doesNotContain(WARNING, "TEMPLATE_UPDATE");
             }
-            untrusted(second, copies.resolve("new")).orThrow();
+            copyActiveFiles(second, copies.resolve("new"));
 
             // The new scripts stop a server that the old ones have started.
             second.swap();
@@ -72,6 +71,10 @@ class ModuleUpdateTest extends OnServers {
             Set<Integer> acknowledged = client.acknowledged();
             assertThat(stored()).containsAll(acknowledged);
         }
+        // Each takes two minutes of CPU time, for which the client must not compete.
+        assertThat(untrusted(copies.resolve("old")).out())
+                .contains("PG_VERSION: the decoy's text is in");
+        untrusted(copies.resolve("new")).orThrow();
     }
 
     private void startOldModule(Node first, Node second) {
@@ -119,12 +122,16 @@ class ModuleUpdateTest extends OnServers {
                 () -> primary.resource("custom.query").equals("up"));
     }
 
-    /** Runs the test of a hostile account on a copy of the module's active files. */
-    private Outcome untrusted(Node node, Path copy) {
-        Path root = Path.of(System.getProperty("repository.root")).toAbsolutePath();
+    private void copyActiveFiles(Node node, Path copy) {
         Path active = node.host().path(node.safe().resolve("private/modules/db"));
         NetworkNamespace client = servers.lab().client().network();
         client.exec(QUERY, "cp", "-R", active.toString(), copy.toString()).orThrow();
+    }
+
+    /** Runs the test of a hostile account on a copy of the module's files. */
+    private Outcome untrusted(Path copy) {
+        Path root = Path.of(System.getProperty("repository.root")).toAbsolutePath();
+        NetworkNamespace client = servers.lab().client().network();
         return client.exec(
                 Await.patient(Duration.ofMinutes(6)),
                 "env",
