@@ -31,6 +31,7 @@ import safekit.core.config.Severity;
 import safekit.core.config.compare.Difference;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
+import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.StaticChanges;
 import safekit.core.config.xml.XmlBytes;
 import safekit.node.admin.config.delivery.ModuleDelivery;
@@ -80,7 +81,7 @@ public record ChangeReview(DaemonContext context, Call call) {
             }
             return planner.plan(changes, nodes(), effects, List.of(), null);
         }
-        List<AddedDirectory> added = inspect(paths);
+        List<AddedDirectory> added = inspect(paths, change);
         ChangePlan plan =
                 planner.plan(
                         changes,
@@ -161,7 +162,11 @@ public record ChangeReview(DaemonContext context, Call call) {
         return added;
     }
 
-    private List<AddedDirectory> inspect(List<String> paths) throws IOException, CommandFailed {
+    private List<AddedDirectory> inspect(List<String> paths, @Nullable Change change)
+            throws IOException, CommandFailed {
+        // A change that adds services creates the store for their synced files itself.
+        boolean createsStore = change != null && change.source() != null;
+        String store = ReplicatedDirectory.fileStoreOf(call.module());
         var added = new ArrayList<AddedDirectory>();
         for (String path : paths) {
             var found =
@@ -169,7 +174,8 @@ public record ChangeReview(DaemonContext context, Call call) {
                             ChangeOperations.INSPECT_DIRECTORY
                                     .arguments()
                                     .with(ChangeOperations.DIRECTORY, path));
-            if (found.values().stream().allMatch(ModuleData.Directory::doesNotExist)) {
+            if (!(createsStore && path.equals(store))
+                    && found.values().stream().allMatch(ModuleData.Directory::doesNotExist)) {
                 throw new CommandFailed(Code.NOT_FOUND, path + " does not exist on any node")
                         .advise(
                                 "check the path, or create it on the primary with the owner that the application needs");
