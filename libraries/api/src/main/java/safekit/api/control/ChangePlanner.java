@@ -107,6 +107,9 @@ public record ChangePlanner(ControlPlan.Situation known) {
                             .map(AddedDirectory::node)
                             .toList();
         }
+        if (owners.isEmpty()) {
+            owners = added.stream().map(AddedDirectory::node).toList();
+        }
         String newest = known.newest();
         String source =
                 chosen != null

@@ -48,6 +48,14 @@ class ChangePlannerTest {
     }
 
     @Test
+    void a_directory_that_no_node_has_needs_no_switchover() throws CommandFailed {
+        ChangePlanner swapped = mirror(ready(ModuleState.SECOND), ready(ModuleState.PRIM));
+        ChangePlan plan = add(swapped, MISSING, MISSING, null);
+        assertThat(plan.source()).isEqualTo("b");
+        assertThat(plan.switchover()).isFalse();
+    }
+
+    @Test
     void files_are_never_replaced_unasked_or_by_an_empty_directory() {
         assertThatThrownBy(() -> add(PAIR, 5, 5, null))
                 .hasMessageContaining("--source a or --source b");

@@ -44,6 +44,10 @@ public record ReplicatedDirectory(
 
     /** Whether it stores the module's synced files, and not data of the application. */
     public boolean isFileStore() {
+        return isFileStore(directory);
+    }
+
+    public static boolean isFileStore(String directory) {
         return directory.startsWith(FILE_STORES)
                 && directory.indexOf('/', FILE_STORES.length()) < 0;
     }

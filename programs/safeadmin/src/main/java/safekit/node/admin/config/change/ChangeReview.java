@@ -81,7 +81,7 @@ public record ChangeReview(DaemonContext context, Call call) {
             }
             return planner.plan(changes, nodes(), effects, List.of(), null);
         }
-        List<AddedDirectory> added = inspect(paths, change);
+        List<AddedDirectory> added = inspect(paths);
         ChangePlan plan =
                 planner.plan(
                         changes,
@@ -162,10 +162,8 @@ public record ChangeReview(DaemonContext context, Call call) {
         return added;
     }
 
-    private List<AddedDirectory> inspect(List<String> paths, @Nullable Change change)
-            throws IOException, CommandFailed {
-        // A change that adds services creates the store for their synced files itself.
-        boolean createsStore = change != null && change.source() != null;
+    private List<AddedDirectory> inspect(List<String> paths) throws IOException, CommandFailed {
+        // The store of synced files starts empty. Any other missing directory is probably a typo.
         String store = ReplicatedDirectory.fileStoreOf(call.module());
         var added = new ArrayList<AddedDirectory>();
         for (String path : paths) {
@@ -174,7 +172,7 @@ public record ChangeReview(DaemonContext context, Call call) {
                             ChangeOperations.INSPECT_DIRECTORY
                                     .arguments()
                                     .with(ChangeOperations.DIRECTORY, path));
-            if (!(createsStore && path.equals(store))
+            if (!path.equals(store)
                     && found.values().stream().allMatch(ModuleData.Directory::doesNotExist)) {
                 throw new CommandFailed(Code.NOT_FOUND, path + " does not exist on any node")
                         .advise(

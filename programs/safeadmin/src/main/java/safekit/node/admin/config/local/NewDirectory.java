@@ -13,6 +13,7 @@ import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.OtherModule;
+import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.linux.file.PinnedPath;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.ModuleContexts;
@@ -65,7 +66,8 @@ public final class NewDirectory {
      */
     public static void prepare(Modules modules, Path directory) throws IOException, CommandFailed {
         check(modules, directory);
-        PinnedPath.createDirectories(directory, 0777).close();
+        int mode = ReplicatedDirectory.isFileStore(directory.toString()) ? 0700 : 0777;
+        PinnedPath.createDirectories(directory, mode).close();
         FreedDirectories.unmark(List.of(directory));
     }
 
