@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.base.DisplayState;
@@ -54,15 +55,19 @@ public record ServingCheck(DaemonContext context, String module) {
             }
             // In this order, a start that ends meanwhile cannot hide its failure.
             String obstacle = obstacle();
-            List<Problem> problems = problems();
-            Problem failure = failure(problems).orElse(null);
+            ModuleStates.SignOfLife pulse = context.states().pulse(module);
+            List<Problem> problems = problems(pulse);
+            Problem failure = failure(pulse, problems).orElse(null);
             if (failure != null
                     && (failure.code() == ProblemCode.START_SCRIPT_FAILED
                             || outdated.hasPassed())) {
                 throw failed(describe(failure));
             }
             DisplayState state = context.states().of(module);
+            // A failed script is not reported during a transition, as when the secondary joins.
             if (obstacle.isEmpty()
+                    && pulse != null
+                    && pulse.state().isReady()
                     && state.isReady()
                     && (stable.hasPassed() || limit.hasPassed())) {
                 return;
@@ -85,8 +90,9 @@ public record ServingCheck(DaemonContext context, String module) {
         }
     }
 
-    private static String describe(Problem failure) {
-        return failure.what() + ". " + failure.cause();
+    private String describe(Problem failure) throws CommandFailed {
+        Problem named = failure.reportedBy(context.cluster().required().ownNode());
+        return named.what() + ". " + named.cause();
     }
 
     private static boolean isStart(Problem problem) {
@@ -96,12 +102,14 @@ public record ServingCheck(DaemonContext context, String module) {
 
     /** Whether the module runs, but has given up on starting the application for now. */
     public boolean hasFailed() throws IOException, CommandFailed {
-        return failure(problems()).isPresent();
+        ModuleStates.SignOfLife pulse = context.states().pulse(module);
+        return failure(pulse, problems(pulse)).isPresent();
     }
 
     /** Without escalation, a script that ends with an error may have started the application. */
-    private Optional<Problem> failure(List<Problem> problems) throws IOException, CommandFailed {
-        ModuleStates.SignOfLife pulse = context.states().pulse(module);
+    private Optional<Problem> failure(
+            ModuleStates.@Nullable SignOfLife pulse, List<Problem> problems)
+            throws IOException, CommandFailed {
         if (pulse == null) {
             return Optional.empty();
         }
@@ -144,8 +152,7 @@ public record ServingCheck(DaemonContext context, String module) {
     }
 
     /** The pulse reports a failed script, and the end of that failure, only some seconds later. */
-    private List<Problem> problems() throws IOException {
-        ModuleStates.SignOfLife pulse = context.states().pulse(module);
+    private List<Problem> problems(ModuleStates.@Nullable SignOfLife pulse) throws IOException {
         if (pulse == null) {
             return List.of();
         }
