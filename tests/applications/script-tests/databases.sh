@@ -184,3 +184,18 @@ test_redis_keeps_its_password_with_an_acl_file() {
     prints NOAUTH redis-cli ping
     prints '^PONG' env REDISCLI_AUTH="$PASSWORD" redis-cli ping
 }
+
+test_the_plan_of_init_refuses_a_mistyped_directory() {
+    local row template right
+    mkdir -p /srv/site /srv/db/mysql
+    touch /srv/site/index.html
+    stand_in apachectl </dev/null
+    printf '%s\n' '[share]' 'path = /srv/site' >>/etc/samba/smb.conf
+    for row in mariadb:/srv/db redis:/var/lib/redis mosquitto:/var/lib/mosquitto apache:/srv/site samba:/srv/site; do
+        template=${row%:*} right=${row#*:}
+        use_template "$template" DIRECTORY=/srv/typo DATABASE_USER=mysql SHARE=share ACCOUNT=mqtt ACCOUNT_ID=5000
+        ./setup check
+        refuses ': give ' env INIT_SOURCE=yes ./setup check
+        INIT_SOURCE=yes DIRECTORY=$right ./setup check
+    done
+}

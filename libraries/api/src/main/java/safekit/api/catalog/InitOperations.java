@@ -246,6 +246,13 @@ public final class InitOperations {
                     .is(Trait.OPEN_TO_INVITER)
                     .add();
 
+    public static final Operation<Done> CHECK_TEMPLATE =
+            SUBJECT.unauditedPeerAction("init check-template")
+                    .summary("run the check of a template with the variables of a new module")
+                    .with(MODULE.required(), ModuleOperations.UPLOAD.required(), SETTINGS)
+                    .is(Trait.OPEN_TO_INVITER)
+                    .add();
+
     public static final Operation<NodeData> COUNT_DATA =
             SUBJECT.peerQuery("init data", Role.ADMIN, NodeData.class)
                     .summary("count the files in a module's replicated directories, or in these")

@@ -11,7 +11,7 @@ import safekit.api.Result;
  * @param errors the reason for each answer that does not fit, by the key of its question
  * @param unanswered the keys of the questions that have no answer yet
  * @param plan what init will do besides creating the module, once all answers fit. Objections to
- *     that are the errors {@code import}, {@code services} and {@code ids}
+ *     that are the errors {@code template}, {@code import}, {@code services} and {@code ids}
  */
 public record InitVerdict(Map<String, String> errors, List<String> unanswered, List<String> plan)
         implements Result {

@@ -47,6 +47,11 @@ public record Question(
         return of(key, text, defaultAnswer, List.of(), TemplateParameter.Use.REQUIRED, List.of());
     }
 
+    public static Question choice(
+            String key, String text, String defaultAnswer, List<String> choices) {
+        return of(key, text, defaultAnswer, choices, TemplateParameter.Use.REQUIRED, List.of());
+    }
+
     /** How the answer to the question with this key is given on the command line. */
     public static String option(String key) {
         if (key.startsWith(TemplateParameter.PREFIX)) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.MonitoredProcess;
@@ -22,10 +21,7 @@ public final class ModuleServices {
 
     /** The unit in which a template runs its server, and the {@link #managed} services. */
     public static List<String> started(@Nullable User user) {
-        return user == null
-                ? List.of()
-                : Stream.concat(user.words(User.REPLACES).stream(), user.services().stream())
-                        .toList();
+        return user == null ? List.of() : user.startedServices();
     }
 
     /**

@@ -20,15 +20,6 @@ public record OtherModule(
         services = List.copyOf(services);
     }
 
-    /** Whether its scripts start and stop this service, with or without the suffix of its name. */
-    public boolean owns(String service) {
-        return services.stream().anyMatch(each -> unit(each).equals(unit(service)));
-    }
-
-    private static String unit(String name) {
-        return name.endsWith(".service") ? name : name + ".service";
-    }
-
     /** What a module with this configuration uses. */
     public static OtherModule of(String name, ModuleConfig config) {
         User user = config.user();
@@ -36,6 +27,6 @@ public record OtherModule(
                 name,
                 config.directories().stream().map(ReplicatedDirectory::directory).toList(),
                 config.virtualAddresses().stream().map(AddressConfig::address).toList(),
-                user == null ? List.of() : user.services());
+                user == null ? List.of() : user.startedServices());
     }
 }

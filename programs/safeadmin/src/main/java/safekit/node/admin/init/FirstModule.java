@@ -21,7 +21,6 @@ import safekit.core.config.Parsed;
 import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TemplateValues;
 import safekit.core.config.init.TypedAnswers;
-import safekit.core.config.init.TypedAnswers.VirtualIp;
 import safekit.core.config.module.ConfigEdits;
 import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.ModuleConfig;
@@ -488,27 +487,7 @@ public record FirstModule(
     private static String filled(
             InitAnswers answers, Cluster cluster, List<String> nodes, Call call)
             throws CommandFailed {
-        String xml = answers.xml();
-        String text = FilledTemplate.with(xml, "SERVICES", answers.services());
-        if (FilledTemplate.has(xml, "VIRTUAL_IP")) {
-            VirtualIp vip = answers.virtualIp();
-            text = FilledTemplate.with(text, "VIRTUAL_IP", vip.address());
-            if (vip.interfaceName() != null) {
-                text = FilledTemplate.withInterface(text, vip.interfaceName());
-            }
-        }
-        if (FilledTemplate.has(xml, "DIRECTORY")) {
-            text = FilledTemplate.withDirectories(text, answers.directories());
-        }
-        if (answers.given().containsKey(InitAnswers.IMAGE)) {
-            text = FilledTemplate.withImages(text, answers.imageBytes());
-        }
-        if (answers.given().containsKey(InitAnswers.COMMIT)) {
-            text = FilledTemplate.withCommit(text, answers.commit());
-        }
-        text = answers.template().values().fill(text);
-        text = answers.preparation().addTo(text, !answers.given().containsKey(InitAnswers.COMMIT));
-        text = new MonitoringQuestions(answers).fill(text);
+        String text = answers.filled();
         return answers.mirror() ? HeartbeatLans.fill(text, cluster, nodes, call) : text;
     }
 

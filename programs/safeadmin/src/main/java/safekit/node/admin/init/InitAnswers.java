@@ -126,8 +126,8 @@ public record InitAnswers(
         if (mirror()
                 && clusters().current() != null
                 && clusters().required().config().nodes().size() > 2) {
-            String text = "The other node of the mirror (%s)".formatted(otherNodes());
-            questions.add(Question.required("peer", text, ""));
+            questions.add(
+                    Question.choice("peer", "The other node of the mirror", "", otherNodes()));
             questions.add(new ProtectionQuestions(this).arbiterQuestion());
         }
         questions.addAll(template.questions());
@@ -271,6 +271,31 @@ public record InitAnswers(
                 learned.isEmpty()
                         ? TypedAnswers.services(template.values().value(TemplateParameter.SERVICES))
                         : learned);
+    }
+
+    /** The template's userconfig.xml with the answers. */
+    String filled() throws CommandFailed {
+        String xml = xml();
+        String text = FilledTemplate.with(xml, "SERVICES", services());
+        if (FilledTemplate.has(xml, "VIRTUAL_IP")) {
+            VirtualIp vip = virtualIp();
+            text = FilledTemplate.with(text, "VIRTUAL_IP", vip.address());
+            if (vip.interfaceName() != null) {
+                text = FilledTemplate.withInterface(text, vip.interfaceName());
+            }
+        }
+        if (FilledTemplate.has(xml, "DIRECTORY")) {
+            text = FilledTemplate.withDirectories(text, directories());
+        }
+        if (given.containsKey(IMAGE)) {
+            text = FilledTemplate.withImages(text, imageBytes());
+        }
+        if (given.containsKey(COMMIT)) {
+            text = FilledTemplate.withCommit(text, commit());
+        }
+        text = template.values().fill(text);
+        text = preparation().addTo(text, !given.containsKey(COMMIT));
+        return new MonitoringQuestions(this).fill(text);
     }
 
     /** Fails if the module has images, and one of the nodes known so far cannot mount them. */
@@ -461,14 +486,15 @@ public record InitAnswers(
     private void checkPeer() throws CommandFailed {
         Cluster cluster = clusters().required();
         if (nodes(cluster).size() != 2) {
-            throw CommandFailed.invalid("a mirror has one other node: " + otherNodes());
+            throw CommandFailed.invalid(
+                    "a mirror has one other node: " + String.join(" or ", otherNodes()));
         }
     }
 
-    private String otherNodes() throws CommandFailed {
+    private List<String> otherNodes() throws CommandFailed {
         var others = new ArrayList<>(clusters().required().config().nodes());
         others.remove(clusters().required().ownNode());
-        return String.join(" or ", others);
+        return others;
     }
 
     private void checkSource() throws IOException, CommandFailed, Wrong {

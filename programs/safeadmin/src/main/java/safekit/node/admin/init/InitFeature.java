@@ -57,6 +57,8 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
         handlers.add(InitOperations.QUESTIONS, this::questions);
         handlers.add(InitOperations.VERIFY, this::verify);
         handlers.addAction(InitOperations.CHECK_HERE, this::check);
+        handlers.addAction(
+                InitOperations.CHECK_TEMPLATE, call -> TemplateCheck.here(context.home(), call));
         handlers.add(InitOperations.COUNT_DATA, this::countData);
         handlers.addAction(InitOperations.CREATE_DIRECTORY, InitFeature::createDirectory);
         handlers.addAction(InitOperations.CHECK_IDS, new EqualIds(context.home())::check);

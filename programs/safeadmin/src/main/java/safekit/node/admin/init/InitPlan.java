@@ -57,7 +57,7 @@ final class InitPlan {
         this.call = call;
     }
 
-    /** Only the answers, without the slow examinations. */
+    /** Only the answers and what the template needs, without the slow examinations. */
     static InitPlan ofAnswers(DaemonContext context, InitAnswers answers, Call call)
             throws IOException, CommandFailed {
         var plan = new InitPlan(context, answers, call);
@@ -71,7 +71,20 @@ final class InitPlan {
         } catch (CommandFailed lacking) {
             plan.objections.putIfAbsent(InitAnswers.IMAGE, lacking.sentence());
         }
+        plan.checkTemplate();
         return plan;
+    }
+
+    private void checkTemplate() throws IOException {
+        try {
+            if (objections.isEmpty()) {
+                lines.addAll(TemplateCheck.run(answers));
+            }
+        } catch (InitAnswers.Wrong wrong) {
+            objections.put(wrong.key(), wrong.why());
+        } catch (CommandFailed unmet) {
+            objections.put("template", unmet.sentence());
+        }
     }
 
     /**
@@ -90,6 +103,7 @@ final class InitPlan {
     static InitPlan ofChecked(DaemonContext context, InitAnswers answers, Call call)
             throws IOException, CommandFailed {
         var plan = new InitPlan(context, answers, call);
+        plan.checkTemplate();
         plan.examine(true);
         return plan;
     }

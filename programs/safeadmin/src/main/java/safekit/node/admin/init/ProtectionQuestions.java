@@ -42,10 +42,10 @@ record ProtectionQuestions(InitAnswers answers) {
 
     /** For a cluster of more than two nodes. */
     Question arbiterQuestion() throws CommandFailed {
-        return Question.required(
-                ARBITER,
-                "Arbiter that prevents split brain (a third node, or none)",
-                proposedArbiter());
+        var choices = new ArrayList<>(thirdNodes(answers.clusters().required()));
+        choices.add(NONE);
+        return Question.choice(
+                ARBITER, "Arbiter that prevents split brain", proposedArbiter(), choices);
     }
 
     /**
@@ -68,11 +68,16 @@ record ProtectionQuestions(InitAnswers answers) {
         if (cluster == null || !answers.mirror() || namesWitness || templateDecides()) {
             return NONE;
         }
+        return thirdNodes(cluster).stream()
+                .min(Comparator.comparing(answers.offline()::contains))
+                .orElse(NONE);
+    }
+
+    private List<String> thirdNodes(Cluster cluster) throws CommandFailed {
         List<String> pair = answers.nodes(cluster);
         return cluster.config().nodes().stream()
                 .filter(node -> pair.size() == 2 && !pair.contains(node))
-                .min(Comparator.comparing(answers.offline()::contains))
-                .orElse(NONE);
+                .toList();
     }
 
     private boolean templateDecides() {

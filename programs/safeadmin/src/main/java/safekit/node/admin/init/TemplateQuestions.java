@@ -25,6 +25,7 @@ import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.module.SetupScript;
 import safekit.node.cluster.Cluster;
 import safekit.node.disk.FileCounter;
+import safekit.node.errd.ServiceOwners;
 import safekit.node.errd.Systemctl;
 import safekit.node.home.Home;
 import safekit.node.local.Reporter;
@@ -106,8 +107,9 @@ public record TemplateQuestions(
     public Question withItems(Question question, Modules modules) throws IOException {
         var items = new ArrayList<Question.Item>();
         if (question.key().equals("services") && isGeneric() && Systemctl.SYSTEM.isBooted()) {
+            var owners = new ServiceOwners(Systemctl.SYSTEM, ModuleContexts.others(modules, ""));
             for (var each : ServiceInspector.running().entrySet()) {
-                if (ModuleContexts.ownerOf(modules, each.getKey(), "") == null) {
+                if (owners.ofUnit(each.getKey()) == null) {
                     items.add(new Question.Item(each.getKey(), each.getValue(), null));
                 }
             }

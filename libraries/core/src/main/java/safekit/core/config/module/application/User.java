@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import safekit.core.config.Word;
 import safekit.core.config.xml.Child;
 import safekit.core.config.xml.Setting;
@@ -56,6 +57,11 @@ public record User(
     /** The services that the scripts start, in that order. */
     public List<String> services() {
         return words(SERVICES);
+    }
+
+    /** The units in which a template runs its server, and the {@link #services}. */
+    public List<String> startedServices() {
+        return Stream.concat(words(REPLACES).stream(), services().stream()).toList();
     }
 
     /** Whether the application depends on none of the node's packages, accounts and files. */

@@ -20,7 +20,7 @@ import safekit.node.home.ModuleHome;
 
 /** A {@code .safe} file from which {@code init} creates a module. */
 public record Template(Path archive, String userconfig, TemplateDeclaration declaration) {
-    static Template read(Path archive) throws IOException, CommandFailed {
+    public static Template read(Path archive) throws IOException, CommandFailed {
         byte[] userconfig = ModuleArchive.userconfig(archive);
         String xml = usable(XmlBytes.decode(archive + ": conf/userconfig.xml", userconfig));
         byte[] declared = ModuleArchive.file(archive, Path.of(TemplateDeclaration.FILE));

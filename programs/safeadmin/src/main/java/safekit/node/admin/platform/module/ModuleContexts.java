@@ -8,6 +8,8 @@ import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleContext;
 import safekit.core.config.module.OtherModule;
+import safekit.node.errd.ServiceOwners;
+import safekit.node.errd.Systemctl;
 import safekit.node.home.ModuleHome;
 
 /** Collects what a module's configuration is checked against: cluster, other modules, paths. */
@@ -38,11 +40,7 @@ public final class ModuleContexts {
     /** The configured module, other than {@code except}, that starts and stops a service. */
     public static @Nullable String ownerOf(Modules modules, String service, String except)
             throws IOException {
-        return others(modules, except).stream()
-                .filter(other -> other.owns(service))
-                .map(OtherModule::name)
-                .findFirst()
-                .orElse(null);
+        return new ServiceOwners(Systemctl.SYSTEM, others(modules, except)).ofService(service);
     }
 
     /** What the configured modules use, except the one with this name. */
