@@ -2,6 +2,7 @@ package safekit.api.catalog;
 
 import static safekit.api.Common.MODULE;
 
+import java.time.Duration;
 import java.util.List;
 import safekit.api.Operation;
 import safekit.api.Operation.Group;
@@ -16,6 +17,9 @@ import safekit.api.support.ThreadDump;
 /** The operations that collect logs and diagnostics into files. */
 public final class SupportOperations {
     static final Subject SUBJECT = new Subject(Group.MONITORING);
+
+    /** How long these operations may send nothing. The collector's own deadlines are shorter. */
+    public static final Duration MAX_SILENCE = Duration.ofMinutes(2);
 
     public static final Parameter<String> ZIP_FILE = newFile("FILE.zip");
     public static final Parameter<String> LOG_FILE = newFile("FILE");

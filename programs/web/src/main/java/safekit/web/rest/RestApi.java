@@ -20,6 +20,7 @@ import safekit.web.daemon.Safeadmin;
 import safekit.web.http.Exchange;
 import safekit.web.http.HttpProblem;
 import safekit.web.http.Json;
+import safekit.web.http.Urls;
 import safekit.web.route.OpenApi;
 import safekit.web.route.Route;
 import safekit.web.route.Routes;
@@ -31,6 +32,9 @@ public final class RestApi {
 
     /** The end of a long result waits for the warnings, which are inserted there. */
     private static final int HELD_BACK_BYTES = 8;
+
+    /** A reverse proxy may accept only 4 KiB of headers. */
+    private static final int MISSING_CHARS = 1000;
 
     private final Safeadmin safeadmin;
     private final Uploads uploads;
@@ -188,14 +192,28 @@ public final class RestApi {
         return "snapshot_" + prefix + arguments.moduleName() + ".zip";
     }
 
+    private static String missing(List<String> warnings) {
+        String text = String.join("\n", warnings).replaceAll("(?m)^Warning: ", "");
+        return Urls.encode(
+                text.length() > MISSING_CHARS ? text.substring(0, MISSING_CHARS) + "..." : text);
+    }
+
     private void sendArchive(Exchange exchange, ApiRequest request)
             throws HttpProblem, IOException {
         try (DaemonCall call = call(exchange, request)) {
+            boolean isSnapshot = request.route().operation().equals(SupportOperations.DOWNLOAD);
+            if (isSnapshot) {
+                call.setTimeout(
+                        exchange.limits().daemonTimeout().plus(SupportOperations.MAX_SILENCE));
+            }
             for (byte[] item = call.nextItem(); item != null; item = call.nextItem()) {
                 ArchivePiece piece = Json.readAnswer(ArchivePiece.class, item);
                 if (!exchange.hasResponded()) {
                     exchange.setFileName(archiveName(request.arguments()));
                     exchange.setHeader("Content-Length", Long.toString(piece.size()));
+                    if (isSnapshot && !call.diagnostics().isEmpty()) {
+                        exchange.setHeader("X-Snapshot-Missing", missing(call.diagnostics()));
+                    }
                 }
                 exchange.write("application/zip", piece.content());
                 call.setTimeout(exchange.limits().daemonTimeout());

@@ -14,6 +14,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.LogRecord;
@@ -23,8 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.api.Problem.Code;
 import safekit.api.Role;
+import safekit.api.config.ArchivePiece;
 import safekit.api.web.SessionInfo;
 import safekit.api.web.WebSettings.Login;
+import safekit.core.protocol.local.LocalMessage;
 import safekit.web.http.ProblemDetails;
 
 /** What the service refuses, and how it answers then. */
@@ -235,5 +238,22 @@ class GuardsTest extends ServiceTestBase {
         restartWith(RunningService.limits(300, Duration.ofMillis(500), Duration.ofMillis(1200)));
         problem(service.get(API + "/status"), 504, Code.TIMEOUT);
         assertThat(daemon.next("status").isClosedSoon()).isTrue();
+    }
+
+    @Test
+    @Tag("slow")
+    void a_snapshot_outlasts_that_limit_and_names_what_it_lacks() throws Exception {
+        restartWith(RunningService.limits(300, Duration.ofHours(1), Duration.ofMillis(1200)));
+        var download = new FutureTask<>(() -> service.get(API + "/modules/db/snapshot"));
+        Thread.ofPlatform().start(download);
+        ScriptedDaemon.Call snapshot = daemon.next("snapshot download");
+        problem(service.get(API + "/status"), 504, Code.TIMEOUT);
+
+        snapshot.send(LocalMessage.Output.of(2, "Warning: node2: no answer\n"));
+        snapshot.reply(new ArchivePiece(2, new byte[] {'P', 'K'}));
+
+        assertThat(download.get().body()).isEqualTo("PK");
+        assertThat(download.get().headers().firstValue("X-Snapshot-Missing"))
+                .contains("node2%3A%20no%20answer");
     }
 }

@@ -24,12 +24,14 @@ public record ReplicaPlan(
         int keepHours,
         List<String> addresses,
         List<String> macros) {
+    public static final String SITE_SUFFIX = "-replica";
+
     public static final int DEFAULT_KEEP_HOURS = 48;
     public static final int MAX_KEEP_HOURS = 744;
 
     /** The module that runs the application on the replica. */
     public String siteModule() {
-        return module + "-replica";
+        return module + SITE_SUFFIX;
     }
 
     /** It must not be in use on any node, and those cannot be asked after a disaster. */

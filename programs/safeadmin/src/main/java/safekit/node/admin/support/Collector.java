@@ -32,9 +32,6 @@ import safekit.node.store.ModuleLog;
  * @param scratch a private directory in memory
  */
 record Collector(Home home, Path scratch) {
-    /** Leaves time to pack and write a snapshot within 30 seconds. */
-    private static final Duration FOR_OTHER_NODES = Duration.ofSeconds(24);
-
     private static final Duration TO_CHECK = Duration.ofSeconds(10);
     private static final Duration TO_WRITE = Duration.ofSeconds(60);
     private static final int PIECE_BYTES = 48 << 10;
@@ -113,13 +110,16 @@ record Collector(Home home, Path scratch) {
     private Snapshot.Result snapshot(Call call, boolean keepDump)
             throws IOException, CommandFailed {
         return new Snapshot(home, Modules.valid(call.module()), scratch, keepDump)
-                .collect(call.find(SupportOperations.NODE), FOR_OTHER_NODES);
+                .collect(call.find(SupportOperations.NODE));
     }
 
     private void nodeSnapshot(Call call, Consumer<ArchivePiece> pieces)
             throws IOException, CommandFailed {
         boolean keepDump = call.has(SupportOperations.KEEP_DUMP);
-        send(Snapshot.ofThisNode(module(call), scratch, keepDump), call, pieces);
+        send(
+                new Snapshot(home, Modules.valid(call.module()), scratch, keepDump).ofThisNode(),
+                call,
+                pieces);
     }
 
     private static void send(Snapshot.Result snapshot, Call call, Consumer<ArchivePiece> pieces) {

@@ -55,6 +55,16 @@ final class Dump {
         return start(module, scratch).files().finish();
     }
 
+    /** Without logs and status, which may quote secrets that only the module's nodes can mask. */
+    static DumpFiles.Result withoutModule(ModuleHome module) throws IOException {
+        var files =
+                new DumpFiles(Configurations.read(module).redactor(), TimeLimit.after(TO_COLLECT));
+        files.omit(NEED_MASKING, "this node does not have the module");
+        new Dump(module, files).startReportsWithoutSecrets();
+        new SystemReports(module, files).start();
+        return files.finish();
+    }
+
     static Started start(ModuleHome module, Path scratch) {
         TimeLimit deadline = TimeLimit.after(TO_COLLECT);
         Configurations configurations;

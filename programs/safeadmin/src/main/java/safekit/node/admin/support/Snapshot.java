@@ -7,12 +7,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.SupportOperations;
+import safekit.core.replication.replica.ReplicaPlan;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
@@ -24,7 +27,10 @@ final class Snapshot {
      * Each step that can hang has a shorter limit of its own. Only an overloaded node needs this
      * long, and then its part is worth waiting for.
      */
-    private static final Duration FOR_THIS_NODE = Duration.ofSeconds(60);
+    private static final Duration FOR_A_NODE = Duration.ofSeconds(60);
+
+    /** The warning of a node whose part only describes the node. Nothing is missing then. */
+    private static final String NO_MODULE = "this node does not have the module";
 
     private static final Duration TO_READ = Duration.ofSeconds(10);
     private static final Duration TO_SAVE = Duration.ofSeconds(3);
@@ -56,29 +62,29 @@ final class Snapshot {
     }
 
     /**
-     * Fails only if no node delivers anything.
+     * Fails only if no node delivers anything, or if all answer and none has the module.
      *
      * @param selection names nodes as {@code -H} does; null for all
-     * @param forOtherNodes how long to wait for their parts
      */
-    Result collect(@Nullable String selection, Duration forOtherNodes)
-            throws IOException, CommandFailed {
-        TimeLimit local = TimeLimit.after(FOR_THIS_NODE);
-        TimeLimit remote = TimeLimit.after(forOtherNodes);
+    Result collect(@Nullable String selection) throws IOException, CommandFailed {
+        TimeLimit deadline = TimeLimit.after(FOR_A_NODE);
         Nodes nodes = nodes();
         var parts = new LinkedHashMap<String, TimeLimit.Pending<Result>>();
         for (String node : nodes.select(selection)) {
-            TimeLimit deadline = node.equals(nodes.own()) ? local : remote;
             parts.put(node, deadline.start(() -> withinLimit(part(nodes, node))));
         }
         var archive = new Archive();
         var failures = new LinkedHashMap<String, CommandFailed>();
+        boolean isInstalled = false;
         for (Map.Entry<String, TimeLimit.Pending<Result>> each : parts.entrySet()) {
             String node = each.getKey();
             try {
                 Result part = each.getValue().await();
                 archive.addAll(directory(node), part.zip());
-                part.warnings().forEach(warning -> warnings.add(node + ": " + warning));
+                isInstalled |= !part.warnings().contains(NO_MODULE);
+                part.warnings().stream()
+                        .filter(warning -> !warning.equals(NO_MODULE))
+                        .forEach(warning -> warnings.add(node + ": " + warning));
             } catch (CommandFailed failed) {
                 failures.put(node, failed);
                 warnings.add(
@@ -89,6 +95,9 @@ final class Snapshot {
         if (failures.size() == parts.size()) {
             throw nothingCollected(
                     failures.getOrDefault(nodes.own(), failures.firstEntry().getValue()));
+        }
+        if (!isInstalled && failures.isEmpty()) {
+            var _ = TimeLimit.after(TO_READ).run(() -> new Modules(home).required(module));
         }
         for (Map.Entry<String, String> each : missing.entrySet()) {
             archive.add(directory(each.getKey()) + DumpFiles.MISSING, each.getValue());
@@ -126,9 +135,7 @@ final class Snapshot {
 
     private Result part(Nodes nodes, String node) throws IOException, CommandFailed {
         if (node.equals(nodes.own())) {
-            ModuleHome installed =
-                    TimeLimit.after(TO_READ).run(() -> new Modules(home).required(module));
-            return ofThisNode(installed, scratch, keepDump);
+            return ofThisNode();
         }
         Arguments<?> request =
                 SupportOperations.NODE_SNAPSHOT
@@ -159,12 +166,33 @@ final class Snapshot {
         return part;
     }
 
-    /**
-     * This node's part: a new dump, the dumps before it and the last configurations.
-     *
-     * @param keepDump whether to save the new dump on this node too
-     */
-    static Result ofThisNode(ModuleHome module, Path scratch, boolean keepDump) throws IOException {
+    /** This node's part. An arbiter, or a replica that is not promoted, lacks the module. */
+    Result ofThisNode() throws IOException, CommandFailed {
+        Optional<ModuleHome> installed = TimeLimit.after(TO_READ).run(this::installed);
+        if (installed.isPresent()) {
+            return ofModule(installed.get());
+        }
+        DumpFiles.Result dump = Dump.withoutModule(home.module(module));
+        var archive = new Archive();
+        archive.addAll(DumpStore.name(List.of()) + "/", dump.files());
+        return new Result(
+                archive.finish(),
+                Stream.concat(dump.warnings().stream(), Stream.of(NO_MODULE)).toList());
+    }
+
+    /** On a promoted replica, the application's module has another name than on the pair. */
+    private Optional<ModuleHome> installed() throws IOException {
+        String suffix = ReplicaPlan.SITE_SUFFIX;
+        String atOtherSite =
+                module.endsWith(suffix)
+                        ? module.substring(0, module.length() - suffix.length())
+                        : module + suffix;
+        List<String> names = new Modules(home).names();
+        return Stream.of(module, atOtherSite).filter(names::contains).findFirst().map(home::module);
+    }
+
+    /** A new dump, the dumps before it and the last configurations. */
+    private Result ofModule(ModuleHome module) throws IOException {
         var store = new DumpStore(module);
         TimeLimit.Pending<Earlier> reading =
                 TimeLimit.after(TO_READ).start(() -> Earlier.read(store));

@@ -34,9 +34,6 @@ public final class SupportFeature implements Feature {
     /** Collectors that hang on a disk count too, because they keep their memory. */
     private static final int MAX_COLLECTORS = 6;
 
-    /** Longer than any of the collector's own deadlines. */
-    private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
-
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     private final Home home;
@@ -137,10 +134,12 @@ public final class SupportFeature implements Feature {
      * Polls, because the pipe of a process that hangs in the kernel stays open even after a kill.
      */
     private static void awaitOutput(Process process, Call call) throws IOException {
-        if (!Poll.until(MAX_SILENCE, POLL_INTERVAL, () -> isReadable(process, call))) {
+        if (!Poll.until(
+                SupportOperations.MAX_SILENCE, POLL_INTERVAL, () -> isReadable(process, call))) {
             process.toHandle().destroyForcibly();
             throw new IOException(
-                    "the collector has not answered for %d s".formatted(MAX_SILENCE.toSeconds()));
+                    "the collector has not answered for %d s"
+                            .formatted(SupportOperations.MAX_SILENCE.toSeconds()));
         }
     }
 

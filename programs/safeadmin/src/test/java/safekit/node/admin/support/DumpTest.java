@@ -2,6 +2,7 @@ package safekit.node.admin.support;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -104,19 +105,27 @@ class DumpTest {
         assertThat(history.saved(module).getLast().archive()).isEqualTo(ahead);
     }
 
-    @Test
-    void a_snapshot_keeps_the_local_part_after_the_time_for_other_nodes_is_up()
+    @ParameterizedTest
+    @ValueSource(strings = {"db", "db-replica"})
+    void a_snapshot_finds_the_module_under_the_name_of_either_site(String name)
             throws IOException, CommandFailed {
         Files.writeString(module.userVar().resolve("id"), "1\n");
 
         Snapshot.Result snapshot =
-                new Snapshot(module.home(), "db", directory, false).collect(null, Duration.ZERO);
+                new Snapshot(module.home(), name, directory, false).collect(null);
 
         Path file = Files.write(directory.resolve("snapshot.zip"), snapshot.zip());
         try (var zip = FileSystems.newFileSystem(file);
                 var entries = Files.walk(zip.getPath("/"))) {
             assertThat(entries).anyMatch(entry -> entry.endsWith("conf/edited/userconfig.xml"));
         }
+    }
+
+    @Test
+    void a_snapshot_of_a_module_that_no_node_has_is_refused() {
+        assertThatThrownBy(
+                        () -> new Snapshot(module.home(), "typo", directory, false).collect(null))
+                .hasMessageContaining("typo is not installed");
     }
 
     @Test
