@@ -13879,6 +13879,14 @@ components:
           type: string
         scrubbed:
           type: string
+        promoted:
+          type: string
+        addresses:
+          type: array
+          items:
+            type: string
+        takeover:
+          type: string
       required:
       - module
       - node

@@ -21,9 +21,12 @@ public record ReplicaStore(
         @Nullable List<Mark> marks)
         implements Result {
     /**
-     * @param kind {@code restore}, {@code promotion} or {@code failback}
+     * @param kind {@code restore}, {@code promotion}, {@code failback}, or {@code takeover} beside
+     *     a promotion without a primary
      */
-    public record Mark(String kind, String time) {}
+    public record Mark(String kind, String time) {
+        public static final String TAKEOVER = "takeover";
+    }
 
     @Override
     public void print(Printer out) {

@@ -23,9 +23,11 @@ import safekit.core.diagnostics.status.Member;
 import safekit.core.diagnostics.status.MemberText;
 import safekit.core.protocol.local.Refusal;
 import safekit.core.protocol.wire.ClusterKey;
+import safekit.core.replication.replica.ReplicaPlan;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeSession;
 import safekit.node.admin.platform.operation.Call;
+import safekit.node.cluster.Cluster;
 import safekit.node.setup.ActiveCluster;
 import safekit.node.socket.HostNames;
 
@@ -52,6 +54,16 @@ record Nodes(DaemonContext context) {
 
     String address(String name) throws IOException, CommandFailed {
         return HostNames.address(node(name).address()).getHostAddress();
+    }
+
+    /** Where clients find the promoted application. It resolves no name, because status uses it. */
+    List<String> clientAddresses(ReplicaPlan plan) {
+        if (!plan.addresses().isEmpty()) {
+            return plan.addresses();
+        }
+        Cluster cluster = context.cluster().current();
+        Node node = cluster == null ? null : cluster.config().commandLan().node(plan.node());
+        return List.of(node == null ? plan.node() : node.address().host());
     }
 
     String localAddress() throws IOException, CommandFailed {

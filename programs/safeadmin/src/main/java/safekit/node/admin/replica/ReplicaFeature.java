@@ -383,7 +383,12 @@ public final class ReplicaFeature implements Feature {
 
     private ReplicaState state(ReplicaVerdict replica, List<String> primaries) throws IOException {
         String module = replica.plan().module();
-        return feedState(replica, primaries).with(replicas.drill(module), replicas.scrub(module));
+        return feedState(replica, primaries)
+                .with(replicas.drill(module), replicas.scrub(module))
+                .withMoves(
+                        replica.promotion(),
+                        nodes.clientAddresses(replica.plan()),
+                        replicas.marks(module));
     }
 
     private ReplicaState feedState(ReplicaVerdict replica, List<String> primaries) {

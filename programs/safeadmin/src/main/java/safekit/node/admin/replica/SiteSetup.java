@@ -8,6 +8,7 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.DrillOperations;
 import safekit.api.catalog.ReplicaOperations;
 import safekit.api.drill.DrillReply;
+import safekit.api.replica.ReplicaStore;
 import safekit.core.ha.drill.IsolatedDrillRecord;
 import safekit.core.replication.replica.DrillResult;
 import safekit.core.replication.replica.Promotion;
@@ -117,6 +118,9 @@ record SiteSetup(Site site, ReplicaPlan plan, RecoveryPoint chosen) {
             }
             store.promote(point);
             site.replicas().mark(plan.module(), "promotion");
+            if (!promotion.lossless()) {
+                site.replicas().mark(plan.module(), ReplicaStore.Mark.TAKEOVER);
+            }
         }
         site.keeper().updateStartBlock(plan);
         if (!site.nodes().context().runs(plan.siteModule())) {
