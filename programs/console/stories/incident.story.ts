@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, openConsole, openLab, review, test, TRANSITION } from './support';
+import { addMirror } from './support/modules';
 import { shows, verdictIs } from './support/monitoring';
 
 const lab = openLab('mirror', 3);
@@ -11,25 +12,6 @@ const MODULES = ['notes', ...ADDED];
 const problems = (page: Page) => page.getByRole('region', { name: 'Problems' });
 
 test.use({ viewport: { width: 1400, height: 900 } });
-
-/** A mirror without an application, which costs one process on each node. */
-async function addMirror(module: string) {
-  const directory = `${lab.replicated}-${module}`;
-  await Promise.all([node1, node2].map((node) => node.sh(`mkdir ${directory}`)));
-  await node1.safekit('module', 'install', '-m', module, 'softerrd.safe');
-  await node1.sh(`rm $SAFE/modules/${module}/bin/*`);
-  await node1.write(
-    `$SAFE/modules/${module}/conf/userconfig.xml`,
-    `<safe><service mode="mirror">
-       <heart timeout="12000" protection="none"><heartbeat name="default"/></heart>
-       <rfs><replicated dir="${directory}"/></rfs>
-     </service></safe>`,
-  );
-  await node1.safekit('-H', 'node1,node2', '-E', module);
-  await node1.safekit('prim', '-m', module);
-  await node1.becomes('ALONE Ready', module);
-  await node2.safekit('second', '-m', module);
-}
 
 /** The verdict and all modules are on the first screen. Saves that as target/screenshots/NAME.png. */
 async function fitsFirstScreen(page: Page, name: string) {
@@ -47,7 +29,7 @@ test('ten modules and a dead node fit on one screen, in the console and in statu
   // The disk has no room for ten images, so the stores share a btrfs volume.
   await node3.sh(`store=$SAFEVAR-replicas; mkdir -p $store && truncate -s 3G $store.img &&
     mkfs.btrfs -q $store.img && mount -o loop $store.img $store`);
-  for (const module of ADDED) await addMirror(module);
+  for (const module of ADDED) await addMirror(lab, module);
   for (const module of MODULES) {
     await node2.becomes('SECOND Ready', module);
     await node1.safekit('replica', 'add', 'node3', '-m', module);

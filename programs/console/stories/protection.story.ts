@@ -38,14 +38,14 @@ test('the form of a new module plans the protection that it shows', async ({ pag
   await openConsole(page, node1, '/configuration/modules');
   await page.getByRole('tab', { name: 'New module' }).click();
   await page.getByRole('button', { name: 'Set up Tiny server' }).click();
-  await dialog.getByLabel('The other node of the mirror').fill('node2');
+  await dialog.getByLabel('The other node of the mirror').selectOption('node2');
   await dialog.getByLabel('Virtual IP address').fill(lab.virtualIp());
   await expect(dialog.getByLabel('Arbiter that prevents')).toHaveValue('node3');
   await showPlan.click();
   await expect(dialog).toContainText('The arbiter node3 prevents split brain.');
   await expect(dialog).toContainText('--arbiter node3');
 
-  await dialog.getByLabel('Arbiter that prevents').fill('none');
+  await dialog.getByLabel('Arbiter that prevents').selectOption('none');
   await expect(dialog.getByLabel('Witness that prevents')).toHaveValue('gateway');
   await showPlan.click();
   await expect(dialog).toContainText('The witness that prevents split brain is the gateway.');

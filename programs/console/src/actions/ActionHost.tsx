@@ -1,6 +1,7 @@
 import { lazy, Suspense } from 'react';
 import { DebugHost } from '../debug/DebugMenu';
 import { useLayoutUpdates } from '../live/useModules';
+import { openRecovery } from '../replica/recovery';
 import { isChange } from './action';
 import { ActionDialog } from './ActionDialog';
 import { useJobUpdates } from './jobs';
@@ -16,6 +17,16 @@ const KeepDialog = lazy(async () => ({ default: (await import('./KeepDialog')).K
 const ChangeDialog = lazy(async () => ({
   default: (await import('../change/ChangeDialog')).ChangeDialog,
 }));
+
+const RecoveryDialog = lazy(async () => ({
+  default: (await import('../replica/RecoveryDialog')).RecoveryDialog,
+}));
+
+function RecoveryHost() {
+  const recovery = openRecovery.useValue();
+  const close = () => openRecovery.get() === recovery && openRecovery.set(undefined);
+  return <Suspense>{recovery && <RecoveryDialog recovery={recovery} onClose={close} />}</Suspense>;
+}
 
 /** The dialog of the open action and the outcomes of jobs. The shell has one for all pages. */
 export function ActionHost() {
@@ -41,6 +52,7 @@ export function ActionHost() {
       ) : (
         action && <ActionDialog action={action} onClose={close} />
       )}
+      <RecoveryHost />
       <DebugHost />
       <JobToasts />
     </>

@@ -60,7 +60,6 @@ export function ActionMenu({ label, text, view, groups, node }: Props) {
     >
       {groups.map((group, index) => (
         <Fragment key={index}>
-          {index > 0 && <Divider />}
           <DropdownGroup label={group.label} labelHeadingLevel="h4">
             <DropdownList>
               {group.link}
@@ -69,6 +68,7 @@ export function ActionMenu({ label, text, view, groups, node }: Props) {
               ))}
             </DropdownList>
           </DropdownGroup>
+          <Divider />
         </Fragment>
       ))}
       <DebugMenu target={{ module: view.module, node }} />

@@ -2,10 +2,11 @@ import { Alert, AlertActionCloseButton, AlertGroup, Spinner } from '@patternfly/
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
-import type { Job } from '../api/jobs';
+import { diagnosticsOf, type Job } from '../api/jobs';
 import { useStatus } from '../live/hooks';
 import { Diagnostics } from '../ui/Diagnostics';
 import { JobProgress } from '../ui/JobProgress';
+import { Output } from '../ui/Output';
 import { capitalized, sentence } from '../ui/text';
 import { type Announcement, dismiss, forget, useAnnouncements } from './announcements';
 import { causesOf, isSuperseded } from './failures';
@@ -89,7 +90,7 @@ function Failure({ job, report }: { job: Announcement; report: Job }) {
   const error = [message, cause, advice].flatMap((text) =>
     text ? sentence(capitalized(text.trim())) : [],
   );
-  const output = causes.length > 0 ? [report.output, ...error].join('\n').trim() : report.output;
+  const diagnostics = diagnosticsOf(report);
   return (
     <>
       {causes.map((each) => (
@@ -100,13 +101,12 @@ function Failure({ job, report }: { job: Announcement; report: Job }) {
           <Diagnostics text={each.diagnostics} />
         </div>
       ))}
-      {causes.length === 0 &&
-        error.map((text) => (
-          <p key={text} lang="en">
-            {text}
-          </p>
-        ))}
-      <JobProgress job={{ ...report, steps: [], output }} />
+      {error.map((text) => (
+        <p key={text} lang="en">
+          {text}
+        </p>
+      ))}
+      {diagnostics.length > 0 && <Output text={diagnostics.join('\n')} showsEnd />}
       {module && (
         <Link
           to={node ? modulePath(module, 'logs', node) : modulePath(module, 'timeline')}

@@ -11,7 +11,7 @@ import { useMutation } from '@tanstack/react-query';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client';
-import { ApiError } from '../api/errors';
+import { failureOf } from '../api/jobs';
 import { useHasRole } from '../session/role';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { formatList } from '../ui/format';
@@ -112,16 +112,15 @@ function Report({ job: { node, id, state } }: { job: NodeJob }) {
   return (
     <div className="sk-job__report">
       <Loaded query={useJobReport(node, id)}>
-        {(report) =>
-          report.steps.length > 0 || report.output || report.problem || report.progress ? (
-            <>
-              <JobProgress job={report} />
-              {report.problem && <ErrorAlert error={new ApiError(report.problem)} />}
-            </>
+        {(report) => {
+          const failure = failureOf(report);
+          if (failure) return <ErrorAlert error={failure} />;
+          return report.steps.length > 0 || report.output || report.progress ? (
+            <JobProgress job={report} />
           ) : (
             <p className="sk-subtle">{t('jobs.silent')}</p>
-          )
-        }
+          );
+        }}
       </Loaded>
       {state === 'RUNNING' && (
         <p>

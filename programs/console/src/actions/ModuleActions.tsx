@@ -15,7 +15,8 @@ export function ModuleActions({ view, isCompact }: { view: ModuleView; isCompact
   const navigate = useNavigate();
   const { wizard, protectionActions } = useSetup(view);
   const isAdmin = useHasRole('ADMIN');
-  if (!useHasRole('CONTROL') || view.nodes.length === 0) return null;
+  const hasNodes = view.nodes.length > 0;
+  if (!useHasRole('CONTROL') || (!hasNodes && !view.replica)) return null;
   const action = (kind: Kind): Action => ({ kind, module, node: '' });
   const link = <DropdownItem onClick={() => navigate(wizard)}>{t('configure')}</DropdownItem>;
   const changes = [
@@ -37,11 +38,15 @@ export function ModuleActions({ view, isCompact }: { view: ModuleView; isCompact
         label={t('moduleMenu', { module })}
         text={isCompact ? undefined : t('allNodes')}
         view={view}
-        groups={[
-          { actions: [action(isNew ? 'firstStart' : 'startAll'), action('stopAll')] },
-          { actions: work.map(action) },
-          ...(isAdmin ? [{ link, actions: [...changes, ...protectionActions] }] : []),
-        ]}
+        groups={
+          hasNodes
+            ? [
+                { actions: [action(isNew ? 'firstStart' : 'startAll'), action('stopAll')] },
+                { actions: work.map(action) },
+                ...(isAdmin ? [{ link, actions: [...changes, ...protectionActions] }] : []),
+              ]
+            : []
+        }
       />
     </div>
   );

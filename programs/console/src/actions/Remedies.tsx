@@ -5,6 +5,7 @@ import type { Schema } from '../api/types';
 import { useStatus } from '../live/hooks';
 import type { ModuleView } from '../live/moduleView';
 import { useModule } from '../live/useModules';
+import { RecoveryButton } from '../replica/RecoveryButton';
 import { Command } from '../ui/Command';
 import { Unacknowledge } from './Acknowledge';
 import { ActionButton } from './ActionButton';
@@ -45,6 +46,9 @@ function Remedy({ offer, view }: { offer: Offer; view?: ModuleView }) {
   if ('action' in offer) {
     const isOfView = offer.action.module === view?.module;
     return <ActionButton action={offer.action} view={isOfView ? view : undefined} />;
+  }
+  if ('recovery' in offer) {
+    return <RecoveryButton recovery={offer.recovery} className="sk-action" size="sm" />;
   }
   if ('withdraw' in offer) return <Unacknowledge {...offer.withdraw} />;
   if ('link' in offer) {

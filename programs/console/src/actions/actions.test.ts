@@ -114,6 +114,12 @@ describe('a remedy', () => {
     }
   });
 
+  test.each(['promote-all', 'failback-all'])('%s is a button for the replica', (kind) => {
+    expect(offersFor(step('node3', `replica ${kind}`), 'node1')).toEqual([
+      { recovery: { kind, node: 'node3' } },
+    ]);
+  });
+
   test('that keeps a node goes to that node', () => {
     expect(offersFor(step('', 'keep', { node: 'node2' }), 'node1', pair)).toEqual([
       { action: on('node2', 'keep') },

@@ -1,6 +1,7 @@
 import type { Schema } from '../api/types';
 import { isIn, type ModuleView, needsFirstStart } from '../live/moduleView';
 import type texts from '../locales/en/actions.json';
+import { moveOfAll, type Recovery } from '../replica/recovery';
 import { type Action, type Kind, kindOfCommand } from './action';
 
 /** The acknowledgement of a warning, and the node that stores it. */
@@ -13,6 +14,7 @@ export interface Acknowledgement {
 /** The form in which the console offers a remedy. */
 export type Offer =
   | { action: Action }
+  | { recovery: Recovery }
   | { withdraw: Acknowledgement }
   | { link: keyof typeof texts.link; to: string; node: string }
   | { command: string; node: string };
@@ -88,6 +90,8 @@ function actionsFor(step: Schema<'Remedy'>, self: string, view?: ModuleView): Of
   if (operation === 'unacknowledge' && given.code) {
     return [{ withdraw: { code: given.code, module, node } }];
   }
+  const move = moveOfAll(operation);
+  if (move && Object.keys(given).length === 0) return [{ recovery: { kind: move, node } }];
   if (kind === 'keep' && given.node && Object.keys(given).length === 1) {
     return [{ action: { kind, module, node: given.node } }];
   }

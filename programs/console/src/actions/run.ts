@@ -1,6 +1,6 @@
 import { api, result } from '../api/client';
 import { ApiError } from '../api/errors';
-import { type Job, runJob } from '../api/jobs';
+import { diagnosticsOf, type Job, runJob } from '../api/jobs';
 import { queryClient, reload, statusQuery } from '../api/queries';
 import { type ModuleView, nodeNames } from '../live/moduleView';
 import { type Action, expectedStates, stopsFirst, SWITCHES } from './action';
@@ -56,7 +56,7 @@ export async function launch(request: Promise<{ data?: Job }>, receiver: string,
   const hasBegun = report.problem?.code === 'FAILED' && report.steps.some((step) => step.state);
   if (report.problem && !hasBegun && openAction.get()) {
     dismiss(announcement);
-    throw new ApiError(report.problem, report.output.split('\n').filter(Boolean));
+    throw new ApiError(report.problem, diagnosticsOf(report));
   }
 }
 

@@ -20,8 +20,17 @@ export async function runJob(
     report = await result(api(node).GET('/actions/{id}', { params }));
     onProgress?.(report);
   }
-  if (report.problem) {
-    throw new ApiError(report.problem, report.output.split('\n').filter(Boolean));
-  }
+  const failure = failureOf(report);
+  if (failure) throw failure;
   return report;
+}
+
+export function failureOf(job: Job): ApiError | undefined {
+  return job.problem && new ApiError(job.problem, diagnosticsOf(job));
+}
+
+/** What a job has printed. Its problem may only say which node has refused, and a step says why. */
+export function diagnosticsOf({ steps, output }: Job): string[] {
+  const printed = steps.filter(({ state }) => !state).map(({ text }) => text);
+  return [...printed, output].flatMap((text) => text.split('\n')).filter(Boolean);
 }

@@ -45,7 +45,7 @@ export function NodeResults({ report, onClose }: { report: Report; onClose: () =
           ) : (
             <div key={node}>
               <p>{t(error ? 'failedOn' : 'doneOn', { node })}</p>
-              {job && <JobProgress job={job} />}
+              {job && !job.problem && <JobProgress job={job} />}
               {error && <ErrorAlert error={error} />}
             </div>
           );

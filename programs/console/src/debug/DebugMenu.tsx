@@ -1,4 +1,4 @@
-import { Divider, DropdownGroup, DropdownItem, DropdownList } from '@patternfly/react-core';
+import { DropdownGroup, DropdownItem, DropdownList } from '@patternfly/react-core';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { store } from '../actions/store';
@@ -24,26 +24,23 @@ export function DebugMenu({ target }: { target: DebugTarget }) {
   const { t } = useTranslation('actions');
   const isAdmin = useHasRole('ADMIN');
   return (
-    <>
-      <Divider />
-      <DropdownGroup label={t('debug.title')} labelHeadingLevel="h4">
-        <DropdownList>
-          {KINDS.map((kind) => {
-            const reason = kind === 'snapshot' && !isAdmin ? t('needsAdmin') : undefined;
-            return (
-              <DropdownItem
-                key={kind}
-                isAriaDisabled={reason !== undefined}
-                description={reason}
-                onClick={() => openRequest.set({ ...target, kind })}
-              >
-                {t(`debug.${kind}.label`)}
-              </DropdownItem>
-            );
-          })}
-        </DropdownList>
-      </DropdownGroup>
-    </>
+    <DropdownGroup label={t('debug.title')} labelHeadingLevel="h4">
+      <DropdownList>
+        {KINDS.map((kind) => {
+          const reason = kind === 'snapshot' && !isAdmin ? t('needsAdmin') : undefined;
+          return (
+            <DropdownItem
+              key={kind}
+              isAriaDisabled={reason !== undefined}
+              description={reason}
+              onClick={() => openRequest.set({ ...target, kind })}
+            >
+              {t(`debug.${kind}.label`)}
+            </DropdownItem>
+          );
+        })}
+      </DropdownList>
+    </DropdownGroup>
   );
 }
 

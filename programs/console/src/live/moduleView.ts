@@ -138,7 +138,8 @@ export function moduleView(
 /** These move with a server or engine, and do not affect a failover. */
 const INNER_PROBLEMS = ['UNIT_FAILED', 'CONTAINER_FAILING'];
 
-function siteModule(module: string): string {
+/** The module that runs the application on a promoted replica. */
+export function siteModule(module: string): string {
   return `${module}-replica`;
 }
 

@@ -45,6 +45,8 @@ export function ItemList({ kind, items, value, onChange, children }: Props) {
         <Checkbox
           key={name}
           id={`${id}-${index}`}
+          name={kind}
+          value={name}
           label={
             size
               ? t(size.complete ? 'setup.sized' : 'setup.larger', {

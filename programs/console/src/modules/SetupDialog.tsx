@@ -187,6 +187,7 @@ function Field(props: FieldProps) {
     return (
       <Checkbox
         id={id}
+        name={key}
         label={t(`setup.${key}`)}
         description={key === 'drill' && t('setup.drillHelp')}
         body={help}
@@ -198,6 +199,7 @@ function Field(props: FieldProps) {
   const isRequired = use === 'REQUIRED';
   const input = {
     id,
+    name: key,
     isRequired,
     value: props.value,
     validated: props.error ? ('error' as const) : undefined,
@@ -208,7 +210,10 @@ function Field(props: FieldProps) {
     <FormGroup label={<span lang="en">{text}</span>} fieldId={id} isRequired={isRequired}>
       {choices.length > 0 ? (
         <FormSelect {...input}>
-          {[...(props.question.defaultAnswer ? [] : ['']), ...choices].map((each) => (
+          {/* A list that lacks the value would show another one than is sent. */}
+          {[
+            ...new Set([...(props.question.defaultAnswer ? [] : ['']), ...choices, props.value]),
+          ].map((each) => (
             <FormSelectOption key={each} value={each} label={each} />
           ))}
         </FormSelect>

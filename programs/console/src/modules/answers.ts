@@ -32,7 +32,7 @@ export function questionsRequest(template: string, answers: Answers) {
   };
 }
 
-/** Other services have other proposals, which an earlier choice must not hide. */
+/** Other services or another peer have other proposals, which an earlier choice must not hide. */
 export function withAnswer(
   answers: Answers,
   key: string,
@@ -44,6 +44,7 @@ export function withAnswer(
     delete all.directory;
     delete all.ports;
   }
+  if (key === 'peer') delete all.arbiter;
   return all;
 }
 

@@ -6,10 +6,10 @@ import { formatDuration, formatList, formatTime } from '../ui/format';
 import { timeZone } from '../ui/preferences';
 import { sentence } from '../ui/text';
 import { useNow } from '../ui/Time';
-import { type Shared, sharedText, sharedWhat } from './shared';
+import { groupBy, type Shared, sharedText, sharedWhat } from './shared';
 import { ToneIcon } from './ToneIcon';
 import { useModuleNames } from './useModuleNames';
-import { failoversOf, verdictOf } from './verdict';
+import { failoversOf, promotionsOf, verdictOf } from './verdict';
 
 const NAMED = 3;
 
@@ -18,7 +18,7 @@ interface Props {
   modules: ModuleView[];
 }
 
-/** The first line of the page, the recent failovers, and where the applications run. */
+/** The first line of the page, the recent failovers and promotions, and where the applications run. */
 export function VerdictPanel({ status, modules }: Props) {
   const { t } = useTranslation('monitoring');
   const { isError, dataUpdatedAt } = useStatus();
@@ -51,6 +51,24 @@ export function VerdictPanel({ status, modules }: Props) {
             })}
           </p>
         ))}
+        {promotionsOf(status).map((moved) => {
+          const targets = groupBy(moved, ({ addresses }) => addresses.join()).map(
+            (same, _, all) => {
+              const addresses = formatList(same[0].addresses);
+              return all.length > 1 ? `${addresses} (${names(same)})` : addresses;
+            },
+          );
+          return (
+            <p key={moved[0].node} className="sk-verdict__failover">
+              {t('verdict.promotion', {
+                modules: names(moved),
+                node: moved[0].node,
+                time: sharedText(moved.map(({ promoted }) => formatTime(promoted, isUtc))),
+                addresses: targets.join(', '),
+              })}
+            </p>
+          );
+        })}
         {staleSince !== undefined ? (
           <Silence node={status.node} since={staleSince} />
         ) : (

@@ -1,8 +1,18 @@
 import type { Schema } from '../api/types';
 
-type Kind = 'failover' | 'takeover' | 'secondaryLost' | 'nodeLost' | 'failure' | 'splitBrain';
+export const DAYS = 7;
 
-/** Something that a module has logged on one node. */
+type Kind =
+  | 'pairLost'
+  | 'siteLost'
+  | 'failover'
+  | 'takeover'
+  | 'secondaryLost'
+  | 'nodeLost'
+  | 'failure'
+  | 'splitBrain';
+
+/** Something that has happened to a module on one node. */
 export interface Occurrence {
   kind: Kind;
   module: string;
@@ -10,7 +20,8 @@ export interface Occurrence {
   /** The other node of a mirror. */
   peer: string;
   time: string;
-  logId: number;
+  /** Absent for a replica, which has no log. */
+  logId?: number;
 }
 
 /** Occurrences of one kind that are close in time, the earliest first. */
@@ -56,6 +67,25 @@ export function occurrencesIn(lines: Line[], place: Pick<Occurrence, 'module' | 
     }
   }
   return found;
+}
+
+/** The loss of the pair's site, which no module can log. */
+export function siteLossesIn({ matters, replicas = [] }: Schema<'ClusterStatus'>, now: number) {
+  const lost = matters
+    .filter(({ code }) => code === 'REPLICA_WITHOUT_PAIR')
+    .map(({ module, node, since }): Occurrence => ({
+      kind: 'pairLost',
+      module,
+      node,
+      peer: '',
+      time: since,
+    }));
+  const promoted = replicas.flatMap(({ module, node, takeover }): Occurrence[] =>
+    takeover && now - Date.parse(takeover) < DAYS * 86_400_000
+      ? [{ kind: 'siteLost', module, node, peer: '', time: takeover }]
+      : [],
+  );
+  return [...lost, ...promoted];
 }
 
 function isClose(earlier: { time: string }, later: { time: string }): boolean {

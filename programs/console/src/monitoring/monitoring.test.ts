@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { example, matter } from '../live/moduleView.fixture';
 import { checkersOf, hasDiverged, hasVirtualIps, heartbeatOf, replicationOf } from './links';
 import { summaryOf } from './summary';
-import { incidentsOf, occurrencesIn } from './incidents';
+import { incidentsOf, occurrencesIn, siteLossesIn } from './incidents';
 import { sharedSteps, sharedText, sharedWhat } from './shared';
 import { groupsOf, type Matter, verdictOf } from './verdict';
 
@@ -166,6 +166,32 @@ test('the promotion of all replicas comes first, and once', () => {
   }));
   const [first] = groupsOf([matter('NODE_UNREACHABLE'), ...lost]);
   expect(first && sharedSteps(first.cause)).toEqual([step('safekit replica promote-all')]);
+});
+
+test('a promotion is listed before the warnings about the lost nodes, but after an outage', () => {
+  const matters = [
+    matter('STOPPED', { level: 'down' }),
+    matter('NODE_UNREACHABLE'),
+    matter('REPLICA_PROMOTED'),
+  ];
+  expect(groupsOf(matters).map(({ worst }) => worst.code)).toEqual([
+    'STOPPED',
+    'REPLICA_PROMOTED',
+    'NODE_UNREACHABLE',
+  ]);
+});
+
+test('the loss of a site is an incident for a week, and a planned move is none', () => {
+  const [recent, old] = ['2027-01-08T00:00:00Z', '2027-01-01T00:00:00Z'];
+  const replicas = [
+    { module: 'db', node: 'node3', state: 'streaming', takeover: recent },
+    { module: 'dns', node: 'node3', state: 'streaming', takeover: old },
+    { module: 'web', node: 'node3', state: 'promoted', promoted: recent },
+  ];
+  const status = { ...mirror().status, replicas };
+  expect(siteLossesIn(status, Date.parse('2027-01-09T00:00:00Z'))).toMatchObject([
+    { kind: 'siteLost', module: 'db', node: 'node3', time: recent },
+  ]);
 });
 
 test('one failure is one incident, and a takeover that was given up is none', () => {

@@ -3,9 +3,8 @@ import { queryClient } from '../api/queries';
 import { CHECKER, type ModuleView, type NodeView } from '../live/moduleView';
 import { readLog } from '../module/log/queries';
 import { useDebounced } from '../ui/useDebounced';
-import { incidentsOf, type Occurrence, occurrencesIn } from './incidents';
+import { DAYS, type Occurrence, occurrencesIn } from './incidents';
 
-export const DAYS = 7;
 const LINES = 200;
 const QUIET_MS = 1_500;
 
@@ -47,7 +46,7 @@ function read({ version, ...place }: Source): Promise<Occurrence[]> {
 }
 
 /**
- * The recent incidents of these modules, from the logs of the reachable nodes. The timeline would
+ * What has recently happened to these modules, from the reachable nodes' logs. The timeline would
  * wait for a dead node once for each module. The logs are read one at a time and after the states
  * have settled, because the nodes are busiest during an incident.
  */
@@ -66,7 +65,7 @@ export function useIncidents(modules: ModuleView[]) {
           hasGaps = true;
         }
       }
-      return { incidents: incidentsOf(found), hasGaps };
+      return { found, hasGaps };
     },
     placeholderData: keepPreviousData,
     refetchInterval: 60_000,

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { useStatus } from '../live/hooks';
+import { siteModule } from '../live/moduleView';
 import { modulesOf } from './shared';
 
 const NAMED = 3;
@@ -8,7 +9,10 @@ const NAMED = 3;
 export function useModuleNames() {
   const { t } = useTranslation('monitoring');
   const status = useStatus().data;
-  const all = modulesOf([...(status?.modules ?? []), ...(status?.replicas ?? [])]);
+  const replicas = status?.replicas ?? [];
+  const all = modulesOf([...(status?.modules ?? []), ...replicas]).filter((name) =>
+    replicas.every(({ module }) => siteModule(module) !== name),
+  );
   return (items: { module: string }[], beginsSentence = false) => {
     const names = modulesOf(items);
     return names.length > NAMED && names.join() === all.join()

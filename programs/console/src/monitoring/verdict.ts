@@ -36,11 +36,17 @@ function groupKey(cause: Matter): string {
   return cause.code === 'QUARANTINE' && cause.level === 'well' ? cause.code : keyOf(cause);
 }
 
-/** The loss of a site comes first, because nothing can be run on its unreachable nodes. */
+/**
+ * The loss of a site comes first, because nothing can be run on its unreachable nodes. A promotion
+ * comes before the other warnings, which name those nodes.
+ */
 function inOrder(matters: Matter[]): Matter[] {
-  const isSiteLost = ({ code, level }: Matter) =>
-    code === 'REPLICA_WITHOUT_PAIR' && level !== 'well';
-  return [...matters.filter(isSiteLost), ...matters.filter((each) => !isSiteLost(each))];
+  const rank = ({ code, level }: Matter) => {
+    if (code === 'REPLICA_WITHOUT_PAIR' && level !== 'well') return 0;
+    if (level === 'down') return 1;
+    return code === 'REPLICA_PROMOTED' && level !== 'well' ? 2 : 3;
+  };
+  return [...matters].sort((a, b) => rank(a) - rank(b));
 }
 
 function causeOf(matter: Matter, matters: Matter[]): Matter {
@@ -67,6 +73,14 @@ export function groupsOf(matters: Matter[]): Group[] {
 export function failoversOf(matters: Matter[]): Shared[] {
   const done = matters.filter(({ code }) => code === 'FAILOVER_DONE');
   return groupBy(done, ({ item, node }) => `${item} ${node}`);
+}
+
+/** The promoted replicas, with one entry for each node. */
+export function promotionsOf({ replicas = [] }: Schema<'ClusterStatus'>) {
+  const promoted = replicas.flatMap(({ module, node, promoted, addresses = [] }) =>
+    promoted ? [{ module, node, promoted, addresses }] : [],
+  );
+  return groupBy(promoted, ({ node }) => node);
 }
 
 export interface Verdict {

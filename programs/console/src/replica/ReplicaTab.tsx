@@ -3,12 +3,18 @@ import { keepPreviousData } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate, useParams } from 'react-router';
-import { useJobReport } from '../actions/jobs';
+import {
+  formatAuthor,
+  type NodeJob,
+  useJobReport,
+  useJobs,
+  useOperationName,
+} from '../actions/jobs';
 import { modulePath } from '../actions/offers';
 import { api, result } from '../api/client';
-import { ApiError } from '../api/errors';
+import { failureOf, type Job } from '../api/jobs';
 import type { Schema } from '../api/types';
-import { useLiveQuery } from '../live/hooks';
+import { useLiveQuery, useStatus } from '../live/hooks';
 import { isActive, isPromoted, type ModuleView, nodeNames } from '../live/moduleView';
 import { useModule } from '../live/useModules';
 import { Fact, Facts } from '../module/Fact';
@@ -17,12 +23,13 @@ import { ToneIcon } from '../monitoring/ToneIcon';
 import { useHasRole } from '../session/role';
 import { useNodes } from '../shell/nodes';
 import { Command, commandLine } from '../ui/Command';
-import { ErrorAlert } from '../ui/ErrorAlert';
+import { ErrorText } from '../ui/ErrorAlert';
 import { formatBytes, formatList } from '../ui/format';
 import { JobProgress } from '../ui/JobProgress';
 import { Loaded } from '../ui/Loaded';
-import { Ago } from '../ui/Time';
-import { type Recovery, RecoveryDialog } from './RecoveryDialog';
+import { Ago, useNow } from '../ui/Time';
+import { lastRecovery } from './recovery';
+import { RecoveryButton } from './RecoveryButton';
 import { RecoveryPoints } from './RecoveryPoints';
 import { RemoveDialog, SettingsDialog } from './settingsDialogs';
 import { streamOf } from './state';
@@ -30,7 +37,6 @@ import { streamOf } from './state';
 interface Props {
   view: ModuleView;
   report: Schema<'ReplicaReport'>;
-  onRecover: (recovery: Recovery) => void;
 }
 
 /** Unlike the other tabs, it also works when no node of the module is left. */
@@ -45,8 +51,6 @@ function Replica({ view }: { view: ModuleView }) {
   const { module } = view;
   const { connected } = useNodes();
   const isAdmin = useHasRole('ADMIN');
-  const [recovery, setRecovery] = useState<Recovery>();
-  const [started, setStarted] = useState<Recovery & { id: number }>();
   const member = defaultNode(nodesOf(view), connected);
   const via = member && !member.isDown ? member.name : connected;
   const asked = view.replica ? connected : via;
@@ -63,12 +67,12 @@ function Replica({ view }: { view: ModuleView }) {
   return (
     <>
       <p>{t('about')}</p>
-      {started && <Outcome key={started.id} {...started} />}
+      <LastRecovery view={view} />
       <Loaded query={query}>
         {(report) => (
           <>
             <Summary view={view} report={report} />
-            {isAdmin && <Actions view={view} report={report} via={via} onRecover={setRecovery} />}
+            {isAdmin && <Actions view={view} report={report} via={via} />}
             {report.error && (
               <Alert variant="warning" isInline component="p" title={t('points.unreadable')}>
                 {report.error}
@@ -76,25 +80,17 @@ function Replica({ view }: { view: ModuleView }) {
             )}
             {report.store && (
               <RecoveryPoints store={report.store}>
-                {(point) => <PointActions view={view} point={point} onRecover={setRecovery} />}
+                {(point) => <PointActions view={view} point={point} />}
               </RecoveryPoints>
             )}
           </>
         )}
       </Loaded>
-      {recovery && (
-        <RecoveryDialog
-          module={module}
-          recovery={recovery}
-          onStart={({ job }) => setStarted({ ...recovery, id: job.id })}
-          onClose={() => setRecovery(undefined)}
-        />
-      )}
     </>
   );
 }
 
-function Summary({ view, report: { plan, store } }: Omit<Props, 'onRecover'>) {
+function Summary({ view, report: { plan, store } }: Props) {
   const { t } = useTranslation('replica');
   if (!plan) return <p>{t('none')}</p>;
   const stream = view.replica && streamOf(view.replica);
@@ -127,7 +123,7 @@ function Summary({ view, report: { plan, store } }: Omit<Props, 'onRecover'>) {
   );
 }
 
-function Actions({ view, report: { plan }, via, onRecover }: Props & { via: string }) {
+function Actions({ view, report: { plan }, via }: Props & { via: string }) {
   const { t } = useTranslation('replica');
   const [open, setOpen] = useState<'settings' | 'remove'>();
   const dialog = { module: view.module, via, onClose: () => setOpen(undefined) };
@@ -135,12 +131,16 @@ function Actions({ view, report: { plan }, via, onRecover }: Props & { via: stri
   const candidates = useNodes().nodes.flatMap(({ node }) => (pair.includes(node) ? [] : node));
   const hasMoved = isPromoted(view);
   const isEditable = !hasMoved && pair.includes(via);
+  const others = (useStatus().data?.replicas ?? []).filter(
+    (each) => each.node === plan?.node && each.module !== view.module,
+  );
   if (!plan && candidates.length === 0) return <p>{t('needsNode')}</p>;
-  const move = (kind: 'promote' | 'failback') =>
+  const move = (kind: 'promote' | 'failback', hasCompany: boolean) =>
     plan && (
-      <Button variant="secondary" onClick={() => onRecover({ kind, node: plan.node })}>
-        {t(kind)}
-      </Button>
+      <>
+        <RecoveryButton recovery={{ kind, module: view.module, node: plan.node }} />
+        {hasCompany && <RecoveryButton recovery={{ kind: `${kind}-all`, node: plan.node }} />}
+      </>
     );
   return (
     <div className="sk-module-row">
@@ -148,8 +148,12 @@ function Actions({ view, report: { plan }, via, onRecover }: Props & { via: stri
         <Button onClick={() => setOpen('settings')}>{t(plan ? 'change' : 'add')}</Button>
       )}
       {/* Repeating a promotion completes one that was interrupted. */}
-      {!view.replica?.runsApplication && move('promote')}
-      {hasMoved && move('failback')}
+      {!view.replica?.runsApplication && move('promote', others.length > 0)}
+      {hasMoved &&
+        move(
+          'failback',
+          others.some((replica) => replica.state === 'promoted'),
+        )}
       {plan && isEditable && (
         <Button variant="link" isDanger onClick={() => setOpen('remove')}>
           {t('remove')}
@@ -162,7 +166,7 @@ function Actions({ view, report: { plan }, via, onRecover }: Props & { via: stri
 }
 
 /** The API neither passes a restore on to another node, nor accepts a directory. */
-function PointActions({ view, point, onRecover }: Omit<Props, 'report'> & { point: string }) {
+function PointActions({ view, point }: { view: ModuleView; point: string }) {
   const { t } = useTranslation('replica');
   const { connected, nodes } = useNodes();
   const mayRestore = useHasRole('ADMIN') && !isPromoted(view);
@@ -176,12 +180,9 @@ function PointActions({ view, point, onRecover }: Omit<Props, 'report'> & { poin
       {mayRestore && (
         <div className="sk-module-row">
           {able.includes(connected) ? (
-            <Button
-              variant="secondary"
-              onClick={() => onRecover({ kind: 'restore', node: connected, point })}
-            >
-              {t('restore')}
-            </Button>
+            <RecoveryButton
+              recovery={{ kind: 'restore', module: view.module, node: connected, point }}
+            />
           ) : (
             other && <a href={other.href}>{t('points.elsewhere', { node: other.node })}</a>
           )}
@@ -199,25 +200,43 @@ function reveal(element: HTMLElement | null) {
   element?.scrollIntoView({ block: 'nearest' });
 }
 
-/** It stays on the page, because the last steps say what is left to do. */
-function Outcome({ kind, node, id }: Recovery & { id: number }) {
-  const { t } = useTranslation(['replica', 'actions']);
+/** It comes from the nodes' jobs, so it survives a reload. Its last steps say what is left to do. */
+function LastRecovery({ view: { module, replica } }: { view: ModuleView }) {
+  const job = lastRecovery(useJobs().data?.jobs ?? [], module, replica?.node ?? '', useNow());
+  const mayRead = useHasRole('CONTROL');
+  return job && mayRead && <Outcome key={`${job.node} ${job.id}`} job={job} />;
+}
+
+const VARIANTS = {
+  RUNNING: 'info',
+  SUCCEEDED: 'success',
+  FAILED: 'danger',
+  CANCELLED: 'warning',
+} as const;
+
+function Outcome({ job }: { job: NodeJob }) {
+  const { t } = useTranslation('actions');
+  const title = useOperationName(job.operation);
   return (
-    <Loaded query={useJobReport(node, id)}>
+    <Loaded query={useJobReport(job.node, job.id)}>
       {(report) => (
-        <section ref={reveal} aria-label={t(kind)}>
-          <Alert
-            variant={report.job.state === 'SUCCEEDED' ? 'success' : 'info'}
-            isInline
-            component="p"
-            title={t(kind)}
-          >
-            <p>{t(`actions:outcome.${report.job.state}`)}</p>
-            <JobProgress job={report} />
+        <section ref={reveal} aria-label={title}>
+          <Alert variant={VARIANTS[report.job.state]} isInline component="p" title={title}>
+            <p>
+              {t(`outcome.${report.job.state}`)}{' '}
+              <span className="sk-subtle">
+                {formatAuthor(job.author)} · <Ago at={job.started} />
+              </span>
+            </p>
+            <Details report={report} />
           </Alert>
-          {report.problem && <ErrorAlert error={new ApiError(report.problem)} />}
         </section>
       )}
     </Loaded>
   );
+}
+
+function Details({ report }: { report: Job }) {
+  const failure = failureOf(report);
+  return failure ? <ErrorText error={failure} /> : <JobProgress job={report} />;
 }

@@ -4,6 +4,7 @@ import type { Schema } from '../api/types';
 import { moduleNames, moduleView, needsFirstStart, nodeNames } from '../live/moduleView';
 import { example } from '../live/moduleView.fixture';
 import { summaryOf } from '../monitoring/summary';
+import { lastRecovery } from './recovery';
 import { formOf, invalidNumbers, wordsOf } from './settings';
 import { streamOf } from './state';
 import { nearest, timelineOf } from './timeline';
@@ -77,4 +78,30 @@ test('the axis has round times that do not crowd each other, over any span', () 
   const { ticks } = timelineOf(['2027-01-01T12:00:00Z'], now, true);
   expect(ticks[0]).toEqual({ x: 0, day: '2027-01-01', clock: '12:00' });
   expect(ticks[1]?.clock).toMatch(/:00$/);
+});
+
+test('the tab shows the last recovery that included its module, for a day', () => {
+  const job = (id: number, node: string, operation: string, module = '') =>
+    ({
+      id,
+      node,
+      operation,
+      module,
+      author: '',
+      state: 'FAILED',
+      started: '',
+      ended: '2027-01-08T12:00:00Z',
+    }) as const;
+  const jobs = [
+    job(5, 'node1', 'replica add', 'db'),
+    job(4, 'node4', 'replica promote-all'),
+    job(3, 'node1', 'replica restore', 'web'),
+    job(2, 'node3', 'replica failback-all'),
+    job(1, 'node3', 'replica promote', 'db'),
+  ];
+  const last = (module: string, now: string) =>
+    lastRecovery(jobs, module, 'node3', Date.parse(now))?.id;
+  expect(last('db', '2027-01-09T00:00:00Z')).toBe(2);
+  expect(last('web', '2027-01-09T00:00:00Z')).toBe(3);
+  expect(last('db', '2027-01-10T00:00:00Z')).toBeUndefined();
 });

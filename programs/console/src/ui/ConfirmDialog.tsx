@@ -30,6 +30,8 @@ interface Props {
   isWide?: boolean;
   /** The button leads to a further step in this dialog. */
   staysOpen?: boolean;
+  /** The dialog shows a result, so there is nothing left to cancel. */
+  isDone?: boolean;
   /** The dialog closes when this succeeds, and shows the error when it fails. */
   run: () => Promise<unknown>;
   onClose: () => void;
@@ -116,7 +118,7 @@ export function ConfirmDialog(props: Props) {
           {props.confirm}
         </Button>
         <Button variant="link" onClick={onClose}>
-          {action.isPending ? t('close') : t('cancel')}
+          {action.isPending || props.isDone ? t('close') : t('cancel')}
         </Button>
       </ModalFooter>
     </Modal>

@@ -54,7 +54,7 @@ function Details({ error }: { error: Error }) {
     <>
       {cause && <p>{sentence(capitalized(cause))}</p>}
       {advice && <div>{withCommands(capitalized(advice), nextSteps)}</div>}
-      {error.diagnostics.length > 0 && <Output text={error.diagnostics.join('\n')} />}
+      {error.diagnostics.length > 0 && <Output text={error.diagnostics.join('\n')} showsEnd />}
     </>
   );
 }

@@ -60,7 +60,7 @@ function Verdict({ editing: { module, draft, saved }, submission, validation }: 
   if (error) {
     return (
       <>
-        <Failure error={error} validation={validation} />
+        <Failure error={withoutNodeLines(error, submission)} validation={validation} />
         <p>{t(isSaved ? 'result.savedOnly' : 'result.notSaved', { node })}</p>
         {job?.job.state === 'RUNNING' && <p>{t('result.mayContinue')}</p>}
       </>
@@ -94,6 +94,16 @@ function Verdict({ editing: { module, draft, saved }, submission, validation }: 
       <Spinner isInline aria-hidden />{' '}
       {t(`result.running.${isSaved && variables ? variables.action : 'save'}`)}
     </p>
+  );
+}
+
+/** The row of each node has that node's lines. */
+function withoutNodeLines(error: Error, { job, variables }: Submission): Error {
+  if (!(error instanceof ApiError) || !job) return error;
+  const isListed = (line: string) => variables?.nodes.some((node) => line.startsWith(`${node}: `));
+  return new ApiError(
+    error.problem,
+    error.diagnostics.filter((line) => !isListed(line)),
   );
 }
 

@@ -1,4 +1,5 @@
 import type { Lab } from './lab';
+import { addTemplate } from './modules';
 
 const TEMPLATE = {
   'conf/template.xml': `<template title="Tiny server" description="Copies nothing, slowly.">
@@ -35,14 +36,6 @@ const TEMPLATE = {
  * Adds a template with the scripts of server.safe, but no server. Its copy lasts until SAFE/copied
  * exists, and SAFE/sources lists the hosts that it was asked to examine.
  */
-export async function addImportingTemplate({ node1 }: Lab) {
-  for (const [file, text] of Object.entries(TEMPLATE)) {
-    await node1.write(
-      `$SAFE/tiny/${file}`,
-      file.startsWith('bin/') ? `#!/bin/sh\n${text}\n` : text,
-    );
-  }
-  await node1.sh(
-    'cd $SAFE/tiny && chmod +x bin/* && zip -qr $SAFE/Application_Modules/published/tiny.safe .',
-  );
+export function addImportingTemplate(lab: Lab) {
+  return addTemplate(lab, 'tiny', TEMPLATE);
 }
