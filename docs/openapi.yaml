@@ -6711,7 +6711,7 @@ paths:
       tags:
       - modules
       summary: Change macros of a module, such as the answers given to init
-      description: It edits userconfig.xml, then proceeds like module apply. If a value changes, it restarts the application.
+      description: It edits userconfig.xml, then proceeds like module apply. It restarts the application, unless only checked ports or the lists of services change.
       x-role: Admin
       x-operation: module set-macro
       x-command: safekit module set-macro -m AM --set NAME=VALUE...
@@ -6807,7 +6807,7 @@ paths:
       tags:
       - modules
       summary: Add a replicated directory to a mirror
-      description: It edits userconfig.xml, then proceeds like module apply. The files are copied from the node that has them, which becomes primary.
+      description: It edits userconfig.xml, then proceeds like module apply. The files are copied from the node that has them, which becomes primary. Only what has the directory open is restarted.
       x-role: Admin
       x-operation: module add-directory
       x-command: safekit module add-directory -m AM DIRECTORY
@@ -6847,7 +6847,7 @@ paths:
                   type: array
                   items:
                     type: string
-                  description: Further directories, which need no further restart
+                  description: Further directories, which need no further resync
                 source:
                   type: string
                   description: The node whose files are kept, if both have files in an added directory
@@ -6905,7 +6905,7 @@ paths:
       tags:
       - modules
       summary: Add a running service to a mirror, with its directories and checks
-      description: Run it on the primary. It looks at the service as init does, then proceeds like module apply.
+      description: Run it on the primary. It looks at the service as init does, then proceeds like module apply. Only that service is restarted.
       x-role: Admin
       x-operation: module add-service
       x-command: safekit module add-service -m AM SERVICE
@@ -7185,7 +7185,7 @@ paths:
       tags:
       - modules
       summary: Copy files that cannot be replicated to the other node of a mirror
-      description: In a module with synced files, their later changes follow by themselves. The files that it replaces are saved in SAFEVAR/replaced-files on that node. It refuses host keys and other files that belong to a node.
+      description: Their later changes follow by themselves. The files that it replaces are saved in SAFEVAR/replaced-files on that node. It refuses host keys and other files that belong to a node.
       x-role: Admin
       x-operation: module copy-files
       x-command: safekit module copy-files -m AM FILE...
@@ -11413,6 +11413,10 @@ components:
           type: array
           items:
             type: string
+        restarts:
+          type: array
+          items:
+            type: string
         directories:
           type: array
           items:
@@ -11428,6 +11432,7 @@ components:
       - nodes
       - stops
       - active
+      - restarts
       - directories
       - switchover
     ChangePlanAddedDirectory:

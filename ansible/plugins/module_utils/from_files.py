@@ -100,7 +100,7 @@ def review(safekit: SafeKit, name: str, userconfig: bytes, allow_restart: bool, 
         raise Failure(f"{failure}\n{by_hand}") from failure
     if plan.get("source"):
         raise Failure(f"{name}: the role does not choose whose files to keep. {by_hand}")
-    if plan["active"]:
+    if plan["active"] or plan.get("restarts"):
         require_restart(allow_restart, f"{name}: {USERCONFIG} changes.")
 
 

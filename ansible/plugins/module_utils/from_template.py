@@ -73,7 +73,7 @@ def update(safekit: SafeKit, module: Values, allow_restart: bool) -> None:
     for command, plan in plans:
         if plan["outcome"] != "UNCHANGED":
             change = f"{name}: {' '.join(plan['changes'])}"
-            if plan["active"]:
+            if plan["active"] or plan.get("restarts"):
                 require_restart(allow_restart, change)
             safekit.run(*command, "--yes")
             safekit.report(change)

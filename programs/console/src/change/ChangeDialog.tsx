@@ -139,7 +139,11 @@ function Steps({ plan }: { plan: Plan }) {
           {t('rollback')}
         </Alert>
       ) : (
-        <p role="status">{t('noOutage')}</p>
+        <p role="status">
+          {plan.restarts.length > 0
+            ? t('partialOutage', { parts: formatList(plan.restarts) })
+            : t('noOutage')}
+        </p>
       )}
     </>
   );

@@ -45,8 +45,11 @@ public final class DiskProbe implements AutoCloseable {
     /** A disk that rejects writes with this error: it has failed or has become read-only. */
     public record Failure(int directory, String error) {}
 
+    /**
+     * @param trees a thread-safe list, which may change
+     */
     DiskProbe(List<LowerTree> trees, Duration interval) {
-        this.trees = List.copyOf(trees);
+        this.trees = trees;
         this.interval = interval;
         thread = Threads.start("disk probe", this::run);
     }
@@ -78,9 +81,10 @@ public final class DiskProbe implements AutoCloseable {
         long number = 0;
         do {
             Failure found = null;
-            for (int i = 0; i < trees.size() && closed.getCount() > 0; i++) {
+            List<LowerTree> round = List.copyOf(trees);
+            for (int i = 0; i < round.size() && closed.getCount() > 0; i++) {
                 pending = new Write(++number, i);
-                int errno = -write(trees.get(i));
+                int errno = -write(round.get(i));
                 if (found == null && (errno == Errno.EIO || errno == Errno.EROFS)) {
                     found = new Failure(i, CallFailed.text(errno));
                 }

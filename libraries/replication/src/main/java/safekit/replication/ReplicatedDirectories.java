@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -36,6 +37,7 @@ import safekit.replication.selection.Selection;
 import safekit.replication.settings.FrozenFiles;
 import safekit.replication.tree.HandleTree;
 import safekit.replication.tree.SnapshotTree;
+import safekit.replication.tree.SwitchedTree;
 import safekit.replication.tree.TreeAccess;
 
 /**
@@ -45,24 +47,27 @@ import safekit.replication.tree.TreeAccess;
  * thread-safe.
  */
 public final class ReplicatedDirectories implements Closeable {
-    private final List<Path> paths;
-    private final List<LowerTree> trees = new ArrayList<>();
+    private final List<Path> paths = new CopyOnWriteArrayList<>();
+    private final List<LowerTree> trees = new CopyOnWriteArrayList<>();
 
     /**
      * Descriptors of the directories below the write protections. {@link #trees} work as long as
      * these are open.
      */
-    private final List<Integer> below = new ArrayList<>();
+    private final List<Integer> below = new CopyOnWriteArrayList<>();
+
+    /** Closes what was opened. A removed directory stays open, as a sync may still be using it. */
+    private final List<Runnable> closers = new ArrayList<>();
 
     private final List<FuseMount> mounts = new ArrayList<>();
     private final List<PinnedMount> pins = new ArrayList<>();
-    private final Selection selection;
+    private Selection selection;
+    private @Nullable SwitchedTree switched;
     private @Nullable MountCheck check;
     private SnapshotTree tree = new SnapshotTree(new HandleTree(List.of()));
     private @Nullable Freeze freeze;
 
-    private ReplicatedDirectories(List<Path> paths, Selection selection) {
-        this.paths = List.copyOf(paths);
+    private ReplicatedDirectories(Selection selection) {
         this.selection = selection;
     }
 
@@ -78,24 +83,28 @@ public final class ReplicatedDirectories implements Closeable {
             BooleanSupplier hasOwnAcls,
             Consumer<String> notes)
             throws IOException {
+        return open(paths(directories), new Selection(exclusions(directories), hasOwnAcls, notes));
+    }
+
+    private static List<Path> paths(List<ReplicatedDirectory> directories) {
+        return directories.stream().map(each -> Path.of(each.directory())).toList();
+    }
+
+    private static List<Exclusions> exclusions(List<ReplicatedDirectory> directories)
+            throws IOException {
         var exclusions = new ArrayList<Exclusions>();
         for (ReplicatedDirectory directory : directories) {
             exclusions.add(Exclusions.of(directory));
         }
-        return open(
-                directories.stream().map(each -> Path.of(each.directory())).toList(),
-                new Selection(exclusions, hasOwnAcls, notes));
+        return exclusions;
     }
 
     /** Opens these directories, of which this selection is replicated. */
     static ReplicatedDirectories open(List<Path> paths, Selection selection) throws IOException {
-        var directories = new ReplicatedDirectories(paths, selection);
+        var directories = new ReplicatedDirectories(selection);
         try {
             for (Path path : paths) {
-                boolean _ = FuseMount.detachDead(path);
-                int descriptor = WriteProtection.openBelow(path);
-                directories.below.add(descriptor);
-                directories.trees.add(LowerTree.open(Path.of("/proc/self/fd/" + descriptor), path));
+                directories.append(path);
             }
         } catch (IOException failed) {
             directories.close();
@@ -103,6 +112,70 @@ public final class ReplicatedDirectories implements Closeable {
         }
         directories.tree = new SnapshotTree(new HandleTree(directories.trees));
         return directories;
+    }
+
+    private void append(Path path) throws IOException {
+        boolean _ = FuseMount.detachDead(path);
+        int descriptor = WriteProtection.openBelow(path);
+        closers.add(() -> Files.close(descriptor));
+        LowerTree opened = LowerTree.open(Path.of("/proc/self/fd/" + descriptor), path);
+        closers.add(opened::close);
+        below.add(descriptor);
+        trees.add(opened);
+        paths.add(path);
+    }
+
+    /** How many of the first directories are those of this list. */
+    public int common(List<ReplicatedDirectory> next) {
+        List<Path> wanted = paths(next);
+        int count = 0;
+        while (count < Math.min(paths.size(), wanted.size())
+                && paths.get(count).equals(wanted.get(count))) {
+            count++;
+        }
+        return count;
+    }
+
+    /** Marks the directories that {@link #change} will add to the data with this anchor. */
+    public void markAdded(List<ReplicatedDirectory> next, long anchor) throws IOException {
+        for (Path path : paths(next.subList(common(next), next.size()))) {
+            try (LowerTree added = LowerTree.open(path)) {
+                DirectoryMark.added(anchor).write(added.descriptor(), path);
+            }
+        }
+    }
+
+    /**
+     * Takes another list of directories, while there is no session with the peer. The {@link
+     * #common} ones stay mounted. The other former ones become plain directories, and {@link
+     * #mount} mounts the new ones. After a failure it can be repeated.
+     */
+    public synchronized void change(List<ReplicatedDirectory> next) throws IOException {
+        int kept = common(next);
+        unmountFrom(kept, () -> false);
+        while (paths.size() > kept) {
+            boolean _ = WriteProtection.lift(paths.getLast());
+            paths.removeLast();
+            trees.removeLast();
+            below.removeLast();
+        }
+        selection = new Selection(exclusions(next), selection.hasOwnAcls(), selection.notes());
+        for (Path path : paths(next.subList(kept, next.size()))) {
+            append(path);
+        }
+        tree = new SnapshotTree(new HandleTree(trees));
+        if (switched != null) {
+            switched.switchTo(tree());
+        }
+    }
+
+    public List<Path> paths() {
+        return List.copyOf(paths);
+    }
+
+    /** How many of the first directories are mounted. */
+    public int mounted() {
+        return mounts.size();
     }
 
     /** Opens these directories without exclusions, for a receiver that has no files of its own. */
@@ -169,9 +242,15 @@ public final class ReplicatedDirectories implements Closeable {
         new FirstResyncQuarantine(tree(), cancelled).save(requests);
     }
 
-    /** The replicated part of the trees below the mounts, for {@link ReplicationEngine}. */
+    /** The replicated part of the trees below the mounts. */
     TreeAccess tree() {
         return selection.of(tree);
+    }
+
+    /** The same for the {@link ReplicationEngine}, which follows each {@link #change}. */
+    TreeAccess switchedTree() {
+        switched = new SwitchedTree(tree());
+        return switched;
     }
 
     /**
@@ -204,7 +283,7 @@ public final class ReplicatedDirectories implements Closeable {
     }
 
     /**
-     * Mounts all directories for the application. The sink of each is {@link
+     * Mounts the directories that are not mounted yet. The sink of each is {@link
      * ReplicationEngine#sink}.
      */
     public void mount(
@@ -213,13 +292,13 @@ public final class ReplicatedDirectories implements Closeable {
             IntFunction<FuseOptions> options,
             Consumer<Throwable> failures)
             throws IOException {
-        if (!mounts.isEmpty()) {
-            return;
-        }
+        int first = mounts.size();
         unmountSnapshots();
-        protection();
+        for (Path path : paths.subList(first, paths.size())) {
+            boolean _ = WriteProtection.raise(path);
+        }
         try {
-            for (int i = 0; i < paths.size(); i++) {
+            for (int i = first; i < paths.size(); i++) {
                 mounts.add(
                         FuseMount.mount(
                                 paths.get(i),
@@ -231,7 +310,7 @@ public final class ReplicatedDirectories implements Closeable {
                 pins.add(mounts.getLast().pin());
             }
         } catch (IOException failed) {
-            unmount();
+            unmountFrom(first, () -> false);
             throw failed;
         }
     }
@@ -324,10 +403,14 @@ public final class ReplicatedDirectories implements Closeable {
             check.close();
             check = null;
         }
-        while (!pins.isEmpty()) {
+        unmountFrom(0, diskHangs);
+    }
+
+    private void unmountFrom(int first, BooleanSupplier diskHangs) throws IOException {
+        while (pins.size() > first) {
             pins.removeLast().close();
         }
-        while (!mounts.isEmpty()) {
+        while (mounts.size() > first) {
             mounts.removeLast().close(diskHangs);
         }
     }
@@ -362,16 +445,17 @@ public final class ReplicatedDirectories implements Closeable {
         return Optional.empty();
     }
 
-    /** Whether one of the directories was added to paired data and is not paired itself yet. */
-    public boolean added() throws IOException {
+    /** The positions of the directories that were added to paired data and are not paired yet. */
+    public List<Integer> added() throws IOException {
+        var added = new ArrayList<Integer>();
         for (int i = 0; i < paths.size(); i++) {
             Optional<DirectoryMark> mark =
                     DirectoryMark.of(trees.get(i).descriptor(), paths.get(i));
             if (mark.isPresent() && mark.get().added()) {
-                return true;
+                added.add(i);
             }
         }
-        return false;
+        return added;
     }
 
     /** Whether each root carries this anchor, or was about to change from or to it. */
@@ -392,7 +476,6 @@ public final class ReplicatedDirectories implements Closeable {
     @Override
     public void close() throws IOException {
         unmount();
-        trees.forEach(LowerTree::close);
-        below.forEach(Files::close);
+        closers.reversed().forEach(Runnable::run);
     }
 }

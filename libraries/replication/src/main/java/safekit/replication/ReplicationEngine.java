@@ -97,7 +97,7 @@ public final class ReplicationEngine implements AutoCloseable {
             LongSupplier clock,
             Report report)
             throws IOException {
-        this(settings, served.tree(), events, clock, report);
+        this(settings, served.switchedTree(), events, clock, report);
     }
 
     /** Opens the replication port for any tree, so that tests can pass their own. */

@@ -48,7 +48,7 @@ class OwnFilesTest {
         var heading =
                 new ManifestLine.Heading("2026-11-28T09:40:00Z", fingerprint, 0, true, reason);
         var root = new ManifestLine.Root(0, Bytes.copyOf("/db".getBytes(StandardCharsets.UTF_8)));
-        return new QuarantineRequest(all, heading, List.of(root), _ -> {}, _ -> false);
+        return new QuarantineRequest(all, heading, List.of(root), _ -> {}, _ -> false, _ -> true);
     }
 
     @Test

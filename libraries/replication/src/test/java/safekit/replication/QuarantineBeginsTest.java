@@ -38,7 +38,9 @@ class QuarantineBeginsTest {
         var all = new Quarantines(pair.base.resolve("quarantine"));
         var heading = new ManifestLine.Heading("2026-11-28T09:40:00Z", 0x10, 0x20, false, "a test");
         pair.order =
-                Optional.of(new QuarantineRequest(all, heading, List.of(), _ -> {}, _ -> false));
+                Optional.of(
+                        new QuarantineRequest(
+                                all, heading, List.of(), _ -> {}, _ -> false, _ -> true));
         return all;
     }
 

@@ -405,7 +405,7 @@ class QuarantineTest {
             Quarantines all, boolean byFile, Consumer<LogLine> tell) {
         var heading = new ManifestLine.Heading("2026-11-28T09:40:00Z", OWN, 0x20, byFile, "a test");
         var roots = List.of(root(0, "/first"), root(1, "/second"));
-        return Optional.of(new QuarantineRequest(all, heading, roots, tell, _ -> false));
+        return Optional.of(new QuarantineRequest(all, heading, roots, tell, _ -> false, _ -> true));
     }
 
     private static ManifestLine.Root root(int directory, String path) {

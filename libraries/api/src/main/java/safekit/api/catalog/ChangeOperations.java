@@ -13,6 +13,7 @@ import safekit.api.Parameter;
 import safekit.api.Role;
 import safekit.api.config.ModuleData;
 import safekit.api.control.ChangePlan;
+import safekit.api.control.Interruption;
 
 /**
  * The operations that change a module and restart it if necessary
@@ -38,7 +39,7 @@ public final class ChangeOperations {
     public static final Parameter<List<String>> MORE_DIRECTORIES =
             Parameter.list("more")
                     .asWord("MORE...")
-                    .described("further directories, which need no further restart");
+                    .described("further directories, which need no further resync");
     public static final Parameter<List<String>> MACROS =
             Parameter.list("set")
                     .asOption("--set", "NAME=VALUE...")
@@ -71,6 +72,9 @@ public final class ChangeOperations {
                     .asOption("--undo")
                     .described("undo the last update that was run on this node");
 
+    public static final Parameter<List<String>> ADDED_DIRECTORIES = Parameter.list("directories");
+    public static final Parameter<List<String>> NEXT_SERVICES = Parameter.list("services");
+
     public static final Operation<ChangePlan> APPLY =
             change("module apply", SOURCE, ModuleOperations.FORCE)
                     .summary(
@@ -100,7 +104,7 @@ public final class ChangeOperations {
             change("module set-macro", MACROS, SOURCE, ModuleOperations.FORCE)
                     .summary("change macros of a module, such as the answers given to init")
                     .description(
-                            "It edits userconfig.xml, then proceeds like module apply. If a value changes, it restarts the application.")
+                            "It edits userconfig.xml, then proceeds like module apply. It restarts the application, unless only checked ports or the lists of services change.")
                     .example(
                             "safekit module set-macro --set PORT=5433 -m db",
                             "move db to another port")
@@ -115,7 +119,7 @@ public final class ChangeOperations {
                             ModuleOperations.FORCE)
                     .summary("add a replicated directory to a mirror")
                     .description(
-                            "It edits userconfig.xml, then proceeds like module apply. The files are copied from the node that has them, which becomes primary.")
+                            "It edits userconfig.xml, then proceeds like module apply. The files are copied from the node that has them, which becomes primary. Only what has the directory open is restarted.")
                     .example(
                             "safekit module add-directory /srv/fast -m db",
                             "replicate a tablespace")
@@ -125,7 +129,7 @@ public final class ChangeOperations {
             change("module add-service", ServiceOperations.SERVICE, ModuleOperations.FORCE)
                     .summary("add a running service to a mirror, with its directories and checks")
                     .description(
-                            "Run it on the primary. It looks at the service as init does, then proceeds like module apply.")
+                            "Run it on the primary. It looks at the service as init does, then proceeds like module apply. Only that service is restarted.")
                     .example(
                             "safekit module add-service redis-server -m wiki",
                             "let the cache fail over with the wiki")
@@ -145,6 +149,12 @@ public final class ChangeOperations {
             SUBJECT.peerQuery("directory inspect", Role.ADMIN, ModuleData.Directory.class)
                     .summary("check that a directory can be replicated, and count its files")
                     .with(DIRECTORY)
+                    .add();
+
+    public static final Operation<Interruption> INTERRUPTION =
+            SUBJECT.peerQuery("change interruption", Role.ADMIN, Interruption.class)
+                    .summary("find what other directories or services would interrupt")
+                    .with(MODULE, ADDED_DIRECTORIES, NEXT_SERVICES)
                     .add();
 
     public static final Operation<Done> PREPARE_DIRECTORY =

@@ -84,7 +84,7 @@ public final class ServiceOperations {
             SUBJECT.action("module copy-files", Role.ADMIN)
                     .summary("copy files that cannot be replicated to the other node of a mirror")
                     .description(
-                            "In a module with synced files, their later changes follow by themselves. The files that it replaces are saved in SAFEVAR/replaced-files on that node. It refuses host keys and other files that belong to a node.")
+                            "Their later changes follow by themselves. The files that it replaces are saved in SAFEVAR/replaced-files on that node. It refuses host keys and other files that belong to a node.")
                     .with(Common.MODULE, FILES)
                     .example(
                             "safekit module copy-files /etc/default/slapd -m ldap",

@@ -15,6 +15,7 @@ import safekit.api.config.ModuleData;
  * @param nodes the nodes that get the configuration
  * @param stops the nodes on which the module is stopped, in this order; they start in reverse order
  * @param active those of them that run the application
+ * @param restarts the services and containers that are interrupted while the rest keeps running
  * @param directories what each node has in the directories that are added
  * @param source the node whose files in these directories are kept; null if none are added
  * @param switchover whether the source must become primary first
@@ -26,6 +27,7 @@ public record ChangePlan(
         List<String> nodes,
         List<String> stops,
         List<String> active,
+        List<String> restarts,
         List<AddedDirectory> directories,
         @Nullable String source,
         boolean switchover)
@@ -56,6 +58,7 @@ public record ChangePlan(
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 null,
                 false);
     }
@@ -68,6 +71,7 @@ public record ChangePlan(
                 nodes,
                 stops,
                 active,
+                restarts,
                 directories,
                 source,
                 switchover);
@@ -130,9 +134,15 @@ public record ChangePlan(
                                                 : ""));
             }
         }
-        out.line(
-                active.isEmpty()
-                        ? "The application is not interrupted."
-                        : "The application is unavailable during the restart. If it does not start, the change is rolled back.");
+        if (!active.isEmpty()) {
+            out.line(
+                    "The application is unavailable during the restart. If it does not start, the change is rolled back.");
+        } else if (!restarts.isEmpty()) {
+            out.line(
+                    "This interrupts only %s. If the application does not work afterwards, the change is rolled back."
+                            .formatted(String.join(", ", restarts)));
+        } else {
+            out.line("The application is not interrupted.");
+        }
     }
 }

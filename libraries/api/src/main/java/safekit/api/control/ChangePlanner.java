@@ -41,19 +41,21 @@ public record ChangePlanner(ControlPlan.Situation known) {
 
     /**
      * @param effects what the change needs on the nodes
+     * @param interruption what the change does on the primary if that keeps running
      * @param chosen the node whose files the administrator wants to keep; null if none was named
      */
     public ChangePlan plan(
             List<String> changes,
             List<String> nodes,
             List<Effect> effects,
+            Interruption interruption,
             List<AddedDirectory> added,
             @Nullable String chosen)
             throws CommandFailed {
         // The first start of a new mirror chooses the source of all its directories.
         String source = added.isEmpty() || known.isNew() ? null : source(added, chosen);
         boolean switchover = source != null && !source.equals(known.newest());
-        List<String> active = known.where(ChangePlanner::isActive);
+        List<String> active = activeNodes();
         if (source != null && switchover) {
             if (!known.of(source).is(ModuleState.SECOND)) {
                 throw new CommandFailed(
@@ -65,8 +67,15 @@ public record ChangePlanner(ControlPlan.Situation known) {
             active = List.of(source);
         }
         var stops = new ArrayList<String>();
-        boolean all = effects.contains(Effect.NEEDS_STOP);
-        if (all || effects.contains(Effect.NEEDS_SECONDARY_STOP)) {
+        boolean all =
+                effects.contains(Effect.NEEDS_STOP)
+                        || switchover
+                        || !interruption.others().isEmpty();
+        // Without a secondary, a service that does not start can cause no failover.
+        if (all
+                || effects.contains(Effect.NEEDS_SECONDARY_STOP)
+                || !added.isEmpty()
+                || !interruption.parts().isEmpty()) {
             stops.addAll(known.where(each -> !each.is(ModuleState.STOP)));
             stops.removeAll(active);
         }
@@ -79,6 +88,7 @@ public record ChangePlanner(ControlPlan.Situation known) {
                 nodes,
                 stops,
                 interrupted,
+                all ? List.of() : interruption.parts(),
                 added,
                 source,
                 switchover);
@@ -129,6 +139,11 @@ public record ChangePlanner(ControlPlan.Situation known) {
             }
         }
         return source;
+    }
+
+    /** The nodes that run the application. */
+    public List<String> activeNodes() {
+        return known.where(ChangePlanner::isActive);
     }
 
     private static boolean isActive(Condition condition) {

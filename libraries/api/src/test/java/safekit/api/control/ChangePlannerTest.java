@@ -48,6 +48,22 @@ class ChangePlannerTest {
     }
 
     @Test
+    void a_directory_or_a_service_stops_only_the_secondary() throws CommandFailed {
+        assertThat(add(PAIR, 5, MISSING, null).stops()).containsExactly("b");
+
+        var part = new Interruption(List.of("web"), List.of(), List.of());
+        ChangePlan plan = PAIR.plan(List.of(), NODES, List.of(Effect.LIVE), part, List.of(), null);
+        assertThat(plan.stops()).containsExactly("b");
+        assertThat(plan.active()).isEmpty();
+        assertThat(plan.restarts()).containsExactly("web");
+
+        var whole = new Interruption(List.of("web"), List.of("java"), List.of());
+        plan = PAIR.plan(List.of(), NODES, List.of(Effect.LIVE), whole, List.of(), null);
+        assertThat(plan.active()).containsExactly("a");
+        assertThat(plan.restarts()).isEmpty();
+    }
+
+    @Test
     void a_directory_that_no_node_has_needs_no_switchover() throws CommandFailed {
         ChangePlanner swapped = mirror(ready(ModuleState.SECOND), ready(ModuleState.PRIM));
         ChangePlan plan = add(swapped, MISSING, MISSING, null);
@@ -86,7 +102,8 @@ class ChangePlannerTest {
     }
 
     private static List<String> stops(ChangePlanner planner, Effect effect) throws CommandFailed {
-        return planner.plan(List.of(), NODES, List.of(effect), List.of(), null).stops();
+        return planner.plan(List.of(), NODES, List.of(effect), Interruption.NONE, List.of(), null)
+                .stops();
     }
 
     private static ChangePlan add(ChangePlanner planner, int onA, int onB, @Nullable String source)
@@ -94,7 +111,8 @@ class ChangePlannerTest {
         return planner.plan(
                 List.of(),
                 NODES,
-                List.of(Effect.NEEDS_STOP),
+                List.of(),
+                Interruption.NONE,
                 List.of(files("a", onA), files("b", onB)),
                 source);
     }

@@ -83,11 +83,25 @@ public final class ScriptServices {
                         call.extra().contains(SELECTION) ? withStarted(family, names) : names,
                         !units(environment).isEmpty());
             } else if (call.name().equals(family.stop())) {
+                List<String> configured = names;
                 names = withStarted(family, names);
+                if (call.forced() && call.extra().contains(SELECTION)) {
+                    forgetRemoved(family, call, configured);
+                }
                 beginWatch(units(with(environment, names)));
             }
         }
         return with(environment, names);
+    }
+
+    /** A service that is stopped after it has left the configuration is the module's no more. */
+    private void forgetRemoved(Family family, ScriptCall stop, List<String> configured) {
+        List<String> stopped = ScriptReader.words(stop.extra().getLast());
+        started.put(
+                family,
+                withStarted(family, List.of()).stream()
+                        .filter(each -> configured.contains(each) || !stopped.contains(each))
+                        .toList());
     }
 
     /** Notes that a script has ended. After a forced stop of all services, none is left. */

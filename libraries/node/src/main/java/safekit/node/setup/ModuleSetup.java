@@ -136,6 +136,10 @@ public record ModuleSetup(
      * any.
      */
     public long directories() {
+        return directories(config);
+    }
+
+    public static long directories(ModuleConfig config) {
         String part = config.replicatedPart();
         return part.isEmpty() ? 0 : Header.nameOf(part);
     }

@@ -66,6 +66,15 @@ class ScriptServicesTest {
     }
 
     @Test
+    void a_removed_service_is_forgotten_once_it_has_been_stopped() {
+        run(START, "old, db");
+        assertThat(run(call("stop_prim", Timeout.FORCE, "-Services", "old"), "db"))
+                .isEqualTo("old, db");
+        run(call("start_prim", Timeout.NONE, "-Services", "db"), "db");
+        assertThat(run(STOP, "db")).isEqualTo("db");
+    }
+
+    @Test
     void a_list_from_before_a_reboot_is_forgotten() {
         run(START, "old");
         services = anotherProcess();

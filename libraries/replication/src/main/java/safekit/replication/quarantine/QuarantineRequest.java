@@ -7,6 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.protocol.bytes.Bytes;
@@ -22,13 +23,15 @@ import safekit.core.replication.quarantine.QuarantineReason;
  * @param log writes to the module's log
  * @param mayOverwrite is given the reason why something cannot be saved. Unless it returns true,
  *     the resync fails before it overwrites that
+ * @param covers by its position, whether a directory can have such changes
  */
 public record QuarantineRequest(
         Quarantines all,
         ManifestLine.Heading heading,
         List<ManifestLine.Root> roots,
         Consumer<LogLine> log,
-        Predicate<String> mayOverwrite) {
+        Predicate<String> mayOverwrite,
+        IntPredicate covers) {
     /** A request that lets nothing be overwritten unsaved, with the current time in its heading. */
     public static QuarantineRequest of(
             Quarantines all,
@@ -45,10 +48,14 @@ public record QuarantineRequest(
             byte[] path = directory.toString().getBytes(StandardCharsets.UTF_8);
             roots.add(new ManifestLine.Root(roots.size(), Bytes.copyOf(path)));
         }
-        return new QuarantineRequest(all, heading, roots, log, _ -> false);
+        return new QuarantineRequest(all, heading, roots, log, _ -> false, _ -> true);
     }
 
     public QuarantineRequest withMayOverwrite(Predicate<String> other) {
-        return new QuarantineRequest(all, heading, roots, log, other);
+        return new QuarantineRequest(all, heading, roots, log, other, covers);
+    }
+
+    public QuarantineRequest covering(IntPredicate directories) {
+        return new QuarantineRequest(all, heading, roots, log, mayOverwrite, directories);
     }
 }

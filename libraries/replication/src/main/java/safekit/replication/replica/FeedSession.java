@@ -146,11 +146,16 @@ final class FeedSession implements Link.Listener, AutoCloseable {
             fail("the application writes faster than the data can be compressed and encrypted");
             return false;
         }
-        if (sink(directory).before(change) != 0) {
+        if (!has(directory) || sink(directory).before(change) != 0) {
             skippedChange();
             return false;
         }
         return true;
+    }
+
+    /** False for a directory that was added after the session began. */
+    boolean has(int directory) {
+        return directory < sinks.size();
     }
 
     ChangeSink sink(int directory) {

@@ -86,7 +86,7 @@ final class FeedSink implements ChangeSink {
     public void gone(long inode, long generation) {
         pair.gone(inode, generation);
         FeedSession session = current.get();
-        if (session != null) {
+        if (session != null && session.has(directory)) {
             session.sink(directory).gone(inode, generation);
         }
     }

@@ -41,7 +41,8 @@ public final class ReplicaFeed {
     private final ChangeRecorder recorder = new ChangeRecorder(ReplicaAddress.EXTENT_BYTES);
     private final TreeAccess tree;
     private final Sender pair;
-    private final TraceReport report;
+    private final IntFunction<String> paths;
+    private final Consumer<String> trace;
 
     // Guarded by this.
     private @Nullable Target target;
@@ -76,9 +77,8 @@ public final class ReplicaFeed {
             TreeAccess tree, Sender pair, IntFunction<String> paths, Consumer<String> trace) {
         this.tree = tree;
         this.pair = pair;
-        report =
-                new TraceReport(
-                        IntStream.range(0, tree.directories()).mapToObj(paths).toList(), trace);
+        this.paths = paths;
+        this.trace = trace;
     }
 
     /** The sink for the primary's mount of this directory. */
@@ -184,6 +184,9 @@ public final class ReplicaFeed {
 
     /** Runs a session until it ends. Returns whether the replica has accepted it. */
     private boolean attempt(Target to) {
+        var report =
+                new TraceReport(
+                        IntStream.range(0, tree.directories()).mapToObj(paths).toList(), trace);
         try (var session = new FeedSession(to, tree, report)) {
             synchronized (this) {
                 if (!to.equals(wanted())) {
@@ -191,7 +194,7 @@ public final class ReplicaFeed {
                 }
                 connected = session;
             }
-            catchUp(session);
+            catchUp(session, report.directories());
             stream(session, to.interval());
         } catch (IOException e) {
             String reason = FailureMessages.reason(e);
@@ -210,8 +213,8 @@ public final class ReplicaFeed {
         return ended != null;
     }
 
-    private void catchUp(FeedSession session) throws IOException {
-        if (session.offer(new ReplicaSignal.Offer(source, recorder.base(), report.directories()))) {
+    private void catchUp(FeedSession session, List<String> directories) throws IOException {
+        if (session.offer(new ReplicaSignal.Offer(source, recorder.base(), directories))) {
             phase = Phase.CATCHING_UP;
             FilePaths.preload(tree, LoggedFiles.of(recorder.changes()));
         } else {

@@ -25,6 +25,7 @@ import safekit.core.replication.quarantine.ManifestLine;
 import safekit.replication.quarantine.QuarantineRequest;
 import safekit.replication.quarantine.QuarantineWriter;
 import safekit.replication.tree.FailureMessages;
+import safekit.replication.tree.HandleTree;
 import safekit.replication.tree.TreeAccess;
 
 /**
@@ -99,7 +100,7 @@ public final class Quarantine implements OverwriteListener {
     @Override
     public void beforeSetAttributes(TreeAccess.Node node, int mask, Attributes wanted)
             throws IOException {
-        if (finished || !node.regular() || made.contains(node.id())) {
+        if (finished || !node.regular() || !mayBeOwn(node.id())) {
             return;
         }
         if (differ(node.attributes(), mask, wanted)) {
@@ -123,7 +124,7 @@ public final class Quarantine implements OverwriteListener {
     @Override
     public void beforeReplaceExtended(TreeAccess.Node node) throws IOException {
         boolean ours = isLocallyChanged(node.id()) || own.containsAttributes(node.id());
-        if (ours && !made.contains(node.id())) {
+        if (ours && mayBeOwn(node.id())) {
             attempt(() -> saveAttributes(node));
             attempt(() -> saveRange(node.id(), 0, 0));
         }
@@ -171,7 +172,7 @@ public final class Quarantine implements OverwriteListener {
     public void beforeRemove(Entry at, TreeAccess.Node node) throws IOException {
         removed.add(at);
         boolean last = node.directory() || node.links() == 1;
-        if (last && !made.contains(node.id())) {
+        if (last && mayBeOwn(node.id())) {
             attempt(() -> saveRemoved(at, node));
         }
     }
@@ -181,9 +182,13 @@ public final class Quarantine implements OverwriteListener {
         attempt(this::complete);
     }
 
+    private boolean mayBeOwn(FileId file) {
+        return !made.contains(file) && request.covers().test(HandleTree.directory(file));
+    }
+
     /** Whether this node may have changed the content of the file by itself. */
     private boolean isLocallyChanged(FileId file) throws IOException {
-        if (finished || made.contains(file)) {
+        if (finished || !mayBeOwn(file)) {
             return false;
         }
         return own.everything() || changed.contains(file) || isBelowLoggedName(file);

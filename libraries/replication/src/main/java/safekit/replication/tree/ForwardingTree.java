@@ -17,7 +17,8 @@ import safekit.core.replication.Path;
 
 /** Passes all calls to another tree. Subclasses change some of them. */
 public abstract class ForwardingTree implements TreeAccess {
-    public final TreeAccess below;
+    /** Only a {@link SwitchedTree} changes it. */
+    public volatile TreeAccess below;
 
     public ForwardingTree(TreeAccess below) {
         this.below = below;

@@ -9,7 +9,6 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.DiskProblems;
 import safekit.core.ha.mirror.Event;
 import safekit.core.ha.mirror.MirrorState;
-import safekit.node.problem.ProblemBoard;
 import safekit.replication.DiskProbe;
 
 /**
@@ -20,7 +19,7 @@ final class DiskWatch {
     private final Optional<DiskProbe> probe;
     private final Rfs rfs;
     private final DiskProblems descriptions;
-    private final ProblemBoard problems;
+    private final ModuleParts parts;
     private final ModuleLoop<Event> loop;
     private DiskProbe.@Nullable Write pending;
 
@@ -28,7 +27,7 @@ final class DiskWatch {
         this.probe = probe;
         this.rfs = rfs;
         this.descriptions = new DiskProblems(parts.home().name(), rfs.timeouts());
-        this.problems = parts.problems();
+        this.parts = parts;
         this.loop = loop;
     }
 
@@ -49,10 +48,12 @@ final class DiskWatch {
         probe.flatMap(DiskProbe::failure)
                 .map(failure -> descriptions.fails(path(failure.directory()), failure.error()))
                 .ifPresent(found::add);
-        problems.replace("disk", List.copyOf(found));
+        parts.problems().replace("disk", List.copyOf(found));
     }
 
+    /** The probe may still be testing a directory that the configuration has just lost. */
     private String path(int directory) {
-        return rfs.directories().get(directory).directory();
+        var all = parts.config().directories();
+        return directory < all.size() ? all.get(directory).directory() : "a removed directory";
     }
 }

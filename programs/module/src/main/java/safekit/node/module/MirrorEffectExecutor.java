@@ -8,6 +8,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
@@ -39,6 +40,7 @@ import safekit.core.ha.mirror.Task;
 import safekit.core.ha.recovery.Observation;
 import safekit.core.ha.recovery.Standby;
 import safekit.core.ha.script.Family;
+import safekit.core.ha.script.RestartScope;
 import safekit.core.ha.script.ScriptTable;
 import safekit.core.protocol.wire.ResourcesCodec;
 import safekit.linux.clock.BootClock;
@@ -51,6 +53,7 @@ import safekit.node.module.report.FailoverFigures;
 import safekit.node.module.report.ReplicationFigures;
 import safekit.node.probe.Witnesses;
 import safekit.node.problem.ProblemBoard;
+import safekit.node.script.RestartSurvey;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.store.GenerationFile;
 
@@ -80,7 +83,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
     private @Nullable Heartbeats heartbeats;
     private Witnesses witnesses;
     private @Nullable Rfs rfs;
-    private final boolean hasSyncedFiles;
+    private final AtomicReference<@Nullable RestartSurvey> afterMount = new AtomicReference<>();
     private final ProtectionWatch protectionWatch = new ProtectionWatch();
     private ConfiguredProtection protection;
     private volatile MirrorState state;
@@ -102,7 +105,6 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         this.addresses = addresses;
         this.loop = loop;
         rfs = setup.config().rfs();
-        hasSyncedFiles = rfs != null && rfs.fileStore().isPresent();
         sync = new SyncWatch(rfs, parts);
         state = MirrorState.idle(setup.settings(), generationFile.generation());
         Duration timeout = Duration.ofNanos(setup.settings().timeoutNanos());
@@ -358,6 +360,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
      * unmounted could not be served again.
      */
     private void unmount() {
+        afterMount.set(null);
         try {
             replication.unmount();
         } catch (IOException e) {
@@ -365,10 +368,24 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         }
     }
 
+    void repeatAfterMount(RestartSurvey survey) {
+        afterMount.set(survey);
+    }
+
+    /** The event precedes the end of the mount's task, so no resync can begin in between. */
+    private void restartLateUsers() throws IOException {
+        RestartSurvey survey = afterMount.getAndSet(null);
+        if (survey != null) {
+            RestartScope late = survey.directoryUsers();
+            loop.raise(now -> new Event.Reconfigured(now, state.generation().directories(), late));
+        }
+    }
+
     /** Executes a step of a transition, on the thread of the {@link TaskRunner}. */
     private boolean runTask(Task step) throws IOException {
         switch (step) {
             case Task.Script(var call) -> {
+                boolean hasSyncedFiles = parts.config().replication().fileStore().isPresent();
                 if (hasSyncedFiles
                         && List.of(Family.prim.start(), Family.second.start())
                                 .contains(call.name())) {
@@ -385,8 +402,11 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
                     replication.saveOwnFiles(() -> state.phase() != Phase.WAITING);
             case Task.Mount _ -> {
                 // The duplicate address check runs while the directories are being mounted.
-                addresses.expect();
+                if (!state.addressed()) {
+                    addresses.expect();
+                }
                 replication.mount();
+                restartLateUsers();
             }
             case Task.SyncImages _ -> replication.syncImages(() -> state.phase() == Phase.PRIMARY);
             case Task.UnmountImages _ -> replication.unmountImages();

@@ -229,6 +229,15 @@ final class MirrorLinks implements ClusterMove.Module {
         }
     }
 
+    /** Fails unless the replicated directories can change now. */
+    void requireAlone() throws IOException {
+        if (!executor.state().acceptsOtherDirectories()) {
+            throw new IOException(
+                    "%s, which needs a primary that runs alone and replicates. To arrange that, run safekit module apply -m %s where you edited the files"
+                            .formatted(PairChanges.DIRECTORIES, setup.home().name()));
+        }
+    }
+
     /** How to apply a configuration while the secondary is stopped. Both nodes say the same. */
     private String withoutSecondary() {
         boolean primary = executor.state().serving();

@@ -15,7 +15,9 @@ import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.Event;
 import safekit.core.ha.mirror.MirrorState;
+import safekit.core.ha.script.RestartScope;
 import safekit.core.replication.volume.ReplicationFailure;
+import safekit.linux.clock.BootClock;
 import safekit.linux.clock.BootId;
 import safekit.node.address.Addresses;
 import safekit.node.module.replication.Replication;
@@ -24,6 +26,7 @@ import safekit.node.module.report.Journal;
 import safekit.node.module.report.ResourceBoard;
 import safekit.node.order.ModuleStart;
 import safekit.node.probe.Witnesses;
+import safekit.node.script.RestartSurvey;
 import safekit.node.script.Scripts;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.store.GenerationFile;
@@ -180,8 +183,24 @@ final class MirrorProcess implements ModuleProcess {
     }
 
     @Override
-    public Replication.Move links() throws IOException {
-        return links.links(cluster);
+    public Replication.Move prepare(ModuleConfig next) throws IOException {
+        Replication.Move connections = links.links(cluster);
+        RestartSurvey survey = RestartSurvey.of(parts.home(), parts.config(), next);
+        RestartScope scope = survey.scope();
+        long directories = ModuleSetup.directories(next);
+        return () -> {
+            boolean remounts = directories != generation.generation().directories();
+            if (remounts) {
+                links.requireAlone();
+                replication.markAdded(next.replication());
+            }
+            connections.make();
+            reconfigure(next);
+            if (remounts && !scope.isWhole()) {
+                executor.repeatAfterMount(survey);
+            }
+            executor.happened(new Event.Reconfigured(BootClock.nanos(), directories, scope));
+        };
     }
 
     @Override

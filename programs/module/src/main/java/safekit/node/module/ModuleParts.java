@@ -291,13 +291,14 @@ final class ModuleParts {
      * @return the configuration with all checkers
      */
     ModuleConfig reconfigure(ModuleConfig next) {
+        boolean hasOtherPorts = !config.checkedPorts().equals(next.checkedPorts());
         config = GeneratedCheckers.keep(config, next);
         maxLoop.reconfigure(config.service());
         if (config.service().boot() != BootSetting.IGNORE) {
             board.set("usersetting.boot", config.service().boot().word(), "safekit");
         }
         scripts.reconfigure(config.user());
-        checkers.reconfigure(config.checkers(), scriptChanges.take());
+        checkers.reconfigure(config.checkers(), scriptChanges.take() || hasOtherPorts);
         processes.reconfigure(config);
         windows.show();
         updateSoon();

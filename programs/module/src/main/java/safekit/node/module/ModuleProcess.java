@@ -58,12 +58,12 @@ interface ModuleProcess {
     default void assigned(String name, String value) {}
 
     /**
-     * Prepares the change of the connections with the other nodes to the active configuration. Any
-     * thread may call it; name lookups may take seconds. The change itself runs in the event loop,
-     * and fails with the reason if it is not allowed now or an address is unusable.
+     * Prepares the change to the active configuration, including the connections. Any thread may
+     * call it; name lookups may take seconds. The change itself runs in the event loop, and fails
+     * with the reason if it is not allowed now or an address is unusable.
      */
-    default Replication.Move links() throws IOException {
-        return () -> {};
+    default Replication.Move prepare(ModuleConfig next) throws IOException {
+        return () -> reconfigure(next);
     }
 
     /** Called when {@link ModuleParts#maintenance} has changed. */

@@ -208,14 +208,14 @@ final class Requests {
         try {
             ModuleConfig next = ActiveConfig.complete(parts.home());
             parts.readScripts();
-            Replication.Move links = module.links();
-            return inEventLoop(answer -> answer.complete(applyConfiguration(next, links)));
+            Replication.Move change = module.prepare(next);
+            return inEventLoop(answer -> answer.complete(applyConfiguration(change)));
         } catch (IOException unusable) {
             return Answer.error(String.valueOf(unusable.getMessage()));
         }
     }
 
-    private Answer applyConfiguration(ModuleConfig next, Replication.Move links) {
+    private Answer applyConfiguration(Replication.Move change) {
         DisplayState shown = module.executor().shown();
         if (shown.state() == ModuleState.STOP || !module.executor().settled()) {
             return Answer.error(
@@ -223,8 +223,7 @@ final class Requests {
                             .formatted(shown));
         }
         try {
-            links.make();
-            module.reconfigure(next);
+            change.make();
             return Answer.ok("");
         } catch (IOException unusable) {
             return Answer.error(String.valueOf(unusable.getMessage()));

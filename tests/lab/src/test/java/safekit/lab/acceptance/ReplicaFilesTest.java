@@ -57,7 +57,13 @@ class ReplicaFilesTest {
             pair.node1().order("replica", "add", replica.name(), "--size", "1");
             pair.node1().sh("set -e\n" + WRITE).orThrow();
             new ReplicaSite(pair, NotesModule.NAME).awaitNewPoint();
+            pair.node1().sh("mkdir later && echo before >later/file").orThrow();
+            pair.node1().order("module", "add-directory", node2.host().disk() + "/later", "--yes");
+            pair.node1().sh("echo after >>later/file").orThrow();
+            new ReplicaSite(pair, NotesModule.NAME).awaitNewPoint();
 
+            restore(node2, "--only $PWD/later/file").orThrow();
+            assertThat(node2.sh("cat old$PWD/later/file").out()).isEqualTo("before\nafter\n");
             restore(node2, "--only /etc/absolute --only etc/climbing --only $PWD/plain/file")
                     .orThrow();
             assertThat(node2.sh("cat old/etc/* old$PWD/plain/file").out())

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.application.User;
 
 /**
  * New values for the macros of an existing module, which are read as {@code init} reads answers.
@@ -67,6 +68,21 @@ public final class MacroChange {
             }
         }
         return null;
+    }
+
+    /**
+     * Whether a start script may read one of the changed macros.
+     *
+     * @param selectsServices whether the module's scripts can start and stop single services
+     */
+    public boolean needsRestart(ModuleConfig config, boolean selectsServices) {
+        return !changed.keySet().stream()
+                .allMatch(name ->
+                        switch (name) {
+                            case User.PORTS -> config.isSelfContained();
+                            case User.SERVICES, User.HELPERS -> selectsServices;
+                            default -> false;
+                        });
     }
 
     public boolean isDoneIn(ModuleConfig config) {

@@ -71,6 +71,11 @@ public record ModuleConfig(
         return user != null && user.isSelfContained();
     }
 
+    /** The value of {@link User#PORTS} in a self-contained module. */
+    public List<String> checkedPorts() {
+        return user != null && user.isSelfContained() ? user.words(User.PORTS) : List.of();
+    }
+
     /** The replicated directories that hold an image. */
     public List<ReplicatedDirectory> images() {
         return directories().stream().filter(ReplicatedDirectory::hasImage).toList();

@@ -11,6 +11,7 @@ import safekit.core.config.module.network.HeartbeatConfig;
  */
 public final class PairChanges {
     public static final String KEY = "the key of the module changes";
+    public static final String DIRECTORIES = "the replicated directories change";
 
     private PairChanges() {}
 

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.xml.Child;
 import safekit.core.config.xml.Declaration;
 import safekit.core.config.xml.Setting;
@@ -33,14 +34,41 @@ public final class StaticChanges {
 
     /** The changes that the running module cannot take over; often none. */
     public static List<StaticChange> between(ModuleConfig before, ModuleConfig after) {
-        return all(before, after).stream().filter(each -> !isDynamic(each.path())).toList();
+        return all(before, after).stream().filter(each -> !isLive(each, before, after)).toList();
     }
 
     /** The other changes, which it applies live. A macro counts only where it is used. */
     public static List<StaticChange> live(ModuleConfig before, ModuleConfig after) {
         return all(before, after).stream()
-                .filter(each -> isDynamic(each.path()) && !each.path().startsWith("safe/macro"))
+                .filter(each ->
+                        isLive(each, before, after) && !each.path().startsWith("safe/macro"))
                 .toList();
+    }
+
+    private static boolean isLive(StaticChange change, ModuleConfig before, ModuleConfig after) {
+        return isDynamic(change.path())
+                || (change.path().equals("safe/service/rfs/replicated")
+                        && !appended(before, after).isEmpty());
+    }
+
+    /**
+     * The directories that follow the former ones, if a running module can mount them all. The
+     * former ones must keep their positions, by which the replication identifies them.
+     */
+    public static List<String> appended(ModuleConfig before, ModuleConfig after) {
+        List<String> old = paths(before.directories());
+        List<ReplicatedDirectory> all = after.directories();
+        if (old.isEmpty()
+                || all.size() < old.size()
+                || !paths(all.subList(0, old.size())).equals(old)) {
+            return List.of();
+        }
+        List<ReplicatedDirectory> added = all.subList(old.size(), all.size());
+        return added.stream().anyMatch(ReplicatedDirectory::hasImage) ? List.of() : paths(added);
+    }
+
+    private static List<String> paths(List<ReplicatedDirectory> directories) {
+        return directories.stream().map(ReplicatedDirectory::directory).toList();
     }
 
     private static List<StaticChange> all(ModuleConfig before, ModuleConfig after) {

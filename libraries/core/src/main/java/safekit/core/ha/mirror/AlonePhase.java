@@ -1,6 +1,7 @@
 package safekit.core.ha.mirror;
 
 import org.jspecify.annotations.Nullable;
+import safekit.core.base.Check;
 import safekit.core.base.ModuleState;
 import safekit.core.ha.generation.Boot;
 import safekit.core.ha.generation.GenerationComparison;
@@ -9,6 +10,7 @@ import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.generation.PairRole;
 import safekit.core.ha.generation.SafetyRule;
 import safekit.core.ha.mirror.SyncBarrier.Purpose;
+import safekit.core.ha.script.RestartScope;
 
 /**
  * The node runs the application and acknowledges writes by itself. It is also the sender of a
@@ -42,6 +44,9 @@ final class AlonePhase extends PhaseState {
      * describes the data until the mount has succeeded or a resync has begun.
      */
     private @Nullable GenerationRecord beforeMount;
+
+    /** Whether the application may still change a new directory without the mount. */
+    private boolean changesDirectories;
 
     AlonePhase(Node node) {
         super(node);
@@ -106,6 +111,27 @@ final class AlonePhase extends PhaseState {
         return resync == Resync.NONE && !node.run().isDegraded() && !node.run().isStopping();
     }
 
+    boolean acceptsOtherDirectories() {
+        return canBeginBackup() && node.isStable();
+    }
+
+    /**
+     * No log describes a new directory, so the next resync compares everything. The record says so
+     * before the mount, and from then on a peer with the former directories receives nothing.
+     */
+    @Override
+    void onReconfigured(long directories, RestartScope scope) {
+        if (directories == generation().directories()) {
+            super.onReconfigured(directories, scope);
+            return;
+        }
+        Check.that(acceptsOtherDirectories(), "directories change only without a receiver");
+        because("the replicated directories change");
+        persist(generation().configured(directories));
+        changesDirectories = true;
+        node.scripts.restart(scope, true);
+    }
+
     @Override
     void onTick(boolean pulse) {
         node.splitBrain.onTick();
@@ -156,6 +182,7 @@ final class AlonePhase extends PhaseState {
         // A resync that this node cannot finish would destroy the receiver's usable data.
         // So would one from an image that the mount has yet to check.
         if (!isFree()
+                || changesDirectories
                 || node.barrier.isPending(Purpose.BACKUP_POINT)
                 || node.disk.hangs()
                 || (settings().images() && !node.tasks.isMounted())) {
@@ -331,6 +358,8 @@ final class AlonePhase extends PhaseState {
         } else if (milestone == Task.Milestone.UNMOUNTED && drain != null) {
             drain = drain.afterUnmount();
             endRunWhenDrained();
+        } else if (milestone == Task.Milestone.READY && node.tasks.isDone()) {
+            changesDirectories = false;
         }
     }
 

@@ -5,6 +5,7 @@ import safekit.core.config.IpAddress;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.generation.SyncPolicy;
 import safekit.core.ha.protection.LockAnswer;
+import safekit.core.ha.script.RestartScope;
 
 /**
  * Everything that can happen to a mirror module. {@code now} is the time of CLOCK_BOOTTIME in
@@ -225,4 +226,12 @@ public sealed interface Event {
 
     /** Whether the start still waits in WAIT Transient for the first value of a resource. */
     record ResourcesAwaited(long now, boolean awaited) implements Event {}
+
+    /**
+     * The running module has other directories or services.
+     *
+     * @param directories as in the generation record. They may differ only while {@link
+     *     MirrorState#acceptsOtherDirectories}
+     */
+    record Reconfigured(long now, long directories, RestartScope scope) implements Event {}
 }

@@ -94,6 +94,7 @@ public final class Mirror {
             case Event.WaitRule e -> node.switches.setWaitRule(e.label());
             case Event.ResourcesAwaited e -> node.switches.awaitResources(e.awaited());
             case Event.HeartbeatsChanged e -> node.reconfigure(e.heartbeats());
+            case Event.Reconfigured e -> phase.onReconfigured(e.directories(), e.scope());
             case Event.NodesRenamed e -> node.rename(e.name(), e.peerName());
             case Event.WitnessConfigured e -> node.witness.configure(e.configured());
             case Event.PolicyRequested request -> node.policy.onRequest(request);

@@ -93,6 +93,11 @@ public final class MirrorState {
         return node.tasks.isDone();
     }
 
+    /** Whether this node runs alone and is idle, so that its replicated directories can change. */
+    public boolean acceptsOtherDirectories() {
+        return node.phase() instanceof AlonePhase alone && alone.acceptsOtherDirectories();
+    }
+
     // ---- the peer
 
     /** Whether the peer has given a sign of life within the heartbeat timeout. */

@@ -1,8 +1,10 @@
 package safekit.core.ha.mirror;
 
+import safekit.core.base.Check;
 import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.mirror.SyncBarrier.Purpose;
+import safekit.core.ha.script.RestartScope;
 
 /**
  * The data and the behavior of one {@link Phase}. Entering a phase creates a new object, so no data
@@ -61,6 +63,18 @@ abstract sealed class PhaseState extends Component
     void onLongPause() {}
 
     void onMilestone(Task.Milestone milestone) {}
+
+    /** A node that runs the application restarts the parts that a new configuration affects. */
+    void onReconfigured(long directories, RestartScope scope) {
+        Check.that(directories == generation().directories(), "only ALONE changes directories");
+        boolean runs =
+                (node.isIn(Phase.ALONE) || node.isIn(Phase.PRIMARY))
+                        && !node.run().isStopping()
+                        && node.run().switchover() == Run.Switchover.NONE;
+        if (runs && !scope.isEmpty()) {
+            node.scripts.restart(scope, false);
+        }
+    }
 
     /** An orderly stop begins. By default the run ends at once. */
     void onStop() {

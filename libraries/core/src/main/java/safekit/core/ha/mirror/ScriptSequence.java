@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import safekit.core.base.ModuleState;
 import safekit.core.ha.script.Action;
+import safekit.core.ha.script.RestartScope;
 import safekit.core.ha.script.ScriptCall;
 import safekit.core.ha.script.ScriptTable;
 
@@ -54,6 +55,14 @@ final class ScriptSequence extends Component {
             options = options.withRestartServices(List.of(services.split(", *")));
         }
         ScriptTable.calls(target, target, Action.restart, options).forEach(this::queue);
+        node.tasks.add(Task.Milestone.READY);
+    }
+
+    /** Queues a restart of these parts. While they are stopped, the mounts can change. */
+    void restart(RestartScope scope, boolean mount) {
+        scope.stops(target).forEach(this::queue);
+        queueMount(mount, false);
+        scope.starts(target).forEach(this::queue);
         node.tasks.add(Task.Milestone.READY);
     }
 

@@ -2,6 +2,7 @@ package safekit.core.config.init;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,24 @@ class MacroChangeTest {
         assertThat(change.edit(XML)).isEqualTo(XML.replace("80", "81"));
         assertThat(change.isDoneIn(read(XML))).isFalse();
         assertThat(change.isDoneIn(read(change.edit(XML)))).isTrue();
+    }
+
+    @Test
+    void checked_ports_and_lists_of_services_need_no_restart() {
+        String xml =
+                """
+                <safe>
+                  <macro name="PORTS" value="80"/><macro name="SERVICES" value="a"/>
+                  <service mode="light"><user><var name="SELF_CONTAINED" value="yes"/></user></service>
+                </safe>
+                """;
+        var ports = new MacroChange(read(xml), List.of(), Map.of("PORTS", "80,443"));
+        assertThat(ports.needsRestart(read(xml), false)).isFalse();
+        assertThat(ports.needsRestart(read(xml.replace("yes", "no")), false)).isTrue();
+        var services = new MacroChange(read(xml), List.of(), Map.of("SERVICES", "a, b"));
+        assertThat(services.needsRestart(read(xml), true)).isFalse();
+        assertThat(services.needsRestart(read(xml), false)).isTrue();
+        assertThat(change(Map.of("PORT", "81")).needsRestart(read(XML), true)).isTrue();
     }
 
     @ParameterizedTest

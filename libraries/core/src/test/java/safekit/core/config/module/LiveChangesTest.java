@@ -64,6 +64,16 @@ class LiveChangesTest {
     }
 
     @Test
+    void a_plain_directory_can_be_appended_but_neither_an_image_nor_a_removal_is_live() {
+        ModuleConfig more = read(XML.replace("</rfs>", "<replicated dir='/more'/></rfs>"));
+        assertThat(StaticChanges.appended(read(XML), more)).containsExactly("/more");
+        assertThat(StaticChanges.between(read(XML), more)).isEmpty();
+        assertThat(StaticChanges.between(more, read(XML))).hasSize(1);
+        ModuleConfig image = read(XML.replace("</rfs>", "<replicated dir='/i' image='1G'/></rfs>"));
+        assertThat(StaticChanges.between(read(XML), image)).hasSize(1);
+    }
+
+    @Test
     void a_pair_keeps_its_key_its_timing_and_one_heartbeat() {
         assertThat(whilePaired(XML.replace("</heart>", "<heartbeat name='back'/></heart>"), false))
                 .isEmpty();

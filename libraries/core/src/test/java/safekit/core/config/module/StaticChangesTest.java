@@ -80,7 +80,7 @@ class StaticChangesTest {
                         + "@addr changes from '10.1.0.126' to '10.1.0.127'",
                 "locktimeout=\"100s\"|locktimeout=\"90s\""
                         + "|safe/service/rfs@locktimeout changes from '100s' to '90s'",
-                "<replicated dir=\"/repdir\"/>|<replicated dir=\"/repdir\"/><replicated dir=\"/b\"/>"
+                "<replicated dir=\"/repdir\"/>|<replicated dir=\"/b\"/><replicated dir=\"/repdir\"/>"
                         + "|safe/service/rfs/replicated is added with '/b'",
                 "locktimeout=\"100s\"|packetsize=\"8192\""
                         + "|safe/service/rfs@packetsize is added with '8192'",

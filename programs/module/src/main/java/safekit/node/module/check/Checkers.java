@@ -107,8 +107,8 @@ public final class Checkers implements AutoCloseable {
      * Applies a new configuration. Checkers that did not change go on. New ones have the value
      * init, and begin with the next {@link #show}.
      *
-     * @param hasNewScripts whether a file in bin has changed. A program from that directory then
-     *     starts again, because it would go on running the previous files
+     * @param hasNewScripts whether a file in bin, or the list of checked ports, has changed. A
+     *     program from that directory then starts again, because it would keep the previous ones
      */
     public void reconfigure(List<Checker> next, boolean hasNewScripts) {
         List<Checker> present = configured();

@@ -10,9 +10,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
+import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.diagnostics.problem.Problem;
@@ -65,7 +65,10 @@ public final class DirectoryReplication implements Replication {
     private @Nullable ReplicationEngine engine;
     private @Nullable ReplicaRequests replica;
     private final FuseOptions options;
-    private final int directories;
+
+    /** The directories that {@link #served} has, which lag behind those of {@link #rfs}. */
+    private List<Path> adopted;
+
     private volatile Rfs rfs;
     private @Nullable Events events;
     private volatile String policy = "";
@@ -95,9 +98,9 @@ public final class DirectoryReplication implements Replication {
         module = home.name();
         differences = ProblemFile.differences(setup.home()).file();
         options = RfsSettings.options(rfs);
-        directories = rfs.directories().size();
         if (AclState.of(home) == AclState.UNKNOWN) {
-            boolean wereLocal = generation.get().id() != 0 && directories > 0 && !rfs.acl();
+            boolean wereLocal =
+                    generation.get().id() != 0 && !rfs.directories().isEmpty() && !rfs.acl();
             (wereLocal ? AclState.OWN : AclState.SHARED).store(home);
         }
         served =
@@ -105,17 +108,18 @@ public final class DirectoryReplication implements Replication {
                         rfs.directories(),
                         () -> AclState.of(setup.home()) != AclState.SHARED,
                         note -> journal.trace("not replicated: " + note, 0));
+        adopted = served.paths();
         quarantines =
                 new QuarantineRequests(
                         new Quarantines(setup.home().quarantine()),
-                        directories(),
+                        served::paths,
                         journal,
                         discard);
         var checks =
                 new ImageChecks(
                         home, journal, generation, e -> Objects.requireNonNull(events).raise(e));
         images = new Images(home, rfs, served, journal, checks);
-        writeback = new WritebackVolumes(setup.home(), rfs, served);
+        writeback = new WritebackVolumes(setup.home(), served);
         Files.deleteIfExists(setup.home().opened());
         if (generation.get().guarded()) {
             served.protection();
@@ -212,7 +216,7 @@ public final class DirectoryReplication implements Replication {
         }
     }
 
-    private boolean added() {
+    private List<Integer> added() {
         try {
             return served.added();
         } catch (IOException e) {
@@ -235,9 +239,7 @@ public final class DirectoryReplication implements Replication {
                     case SINCE_POINT -> "external";
                     case ACTIVITIES, SENDER_CHANGES, ALL_CHANGES, SINCE_DATE -> "synchronize";
                 };
-        for (int i = 0; i < directories; i++) {
-            journal.ofTask(Message.UPDATING_DIRECTORY.line(served.path(i)));
-        }
+        served.paths().forEach(each -> journal.ofTask(Message.UPDATING_DIRECTORY.line(each)));
     }
 
     /**
@@ -274,6 +276,23 @@ public final class DirectoryReplication implements Replication {
             return known.anchor() == 0 || served.anchorHolds(known.anchor());
         } catch (IOException e) {
             throw new UncheckedIOException("the mark of a replicated directory", e);
+        }
+    }
+
+    @Override
+    public void markAdded(Rfs next) throws IOException {
+        if (generation.get().anchor() != 0) {
+            served.markAdded(next.directories(), generation.get().anchor());
+        }
+    }
+
+    private void adoptDirectories() throws IOException {
+        List<ReplicatedDirectory> next = rfs.directories();
+        if (!adopted.equals(next.stream().map(each -> Path.of(each.directory())).toList())) {
+            writeback.forgetFrom(served.common(next));
+            served.change(next);
+            adopted = served.paths();
+            Objects.requireNonNull(replica).endFeed();
         }
     }
 
@@ -320,7 +339,7 @@ public final class DirectoryReplication implements Replication {
     public void check() throws IOException {
         probe.awaitFirstRound();
         warnOfUsers();
-        for (int i = 0; i < directories; i++) {
+        for (int i = 0; i < rfs.directories().size(); i++) {
             for (String relative : rfs.directories().get(i).mustExist()) {
                 if (!served.exists(i, relative)) {
                     throw new IOException(
@@ -338,10 +357,6 @@ public final class DirectoryReplication implements Replication {
     @Override
     public FrozenFiles freeze(ModuleHome module, long limit, long reader) throws IOException {
         return served.freeze(module.name(), engine(), module.userVar(), limit, reader);
-    }
-
-    private List<Path> directories() {
-        return IntStream.range(0, directories).mapToObj(served::path).toList();
     }
 
     @Override
@@ -430,7 +445,9 @@ public final class DirectoryReplication implements Replication {
         quarantines.onCurrent();
         Objects.requireNonNull(events).recovered();
         Objects.requireNonNull(replica).beforeMount();
-        writeback.choose(text -> journal.ofTask(Message.PRINT_EVENT.line(text).from("heart")));
+        setWatched(false);
+        adoptDirectories();
+        writeback.choose(rfs, text -> journal.ofTask(Message.PRINT_EVENT.line(text).from("heart")));
         served.mount(
                 module,
                 index -> images.guard(index, engine().sink(index)),
@@ -466,9 +483,10 @@ public final class DirectoryReplication implements Replication {
         if (replica != null) {
             replica.afterUnmount(generation.get().guarded());
         }
+        adoptDirectories();
         if (!generation.get().guarded()) {
-            for (int i = 0; i < directories; i++) {
-                boolean _ = WriteProtection.lift(served.path(i));
+            for (Path directory : served.paths()) {
+                boolean _ = WriteProtection.lift(directory);
             }
         }
     }

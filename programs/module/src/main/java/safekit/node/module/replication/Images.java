@@ -74,7 +74,8 @@ final class Images {
 
     /** The sink for a new mount of the directory at this position. */
     ChangeSink guard(int index, ChangeSink replicated) {
-        if (!directories.get(index).hasImage()) {
+        // A directory that was added to the running module has no image.
+        if (index >= directories.size() || !directories.get(index).hasImage()) {
             return replicated;
         }
         var guard = new ImageGuard(replicated);

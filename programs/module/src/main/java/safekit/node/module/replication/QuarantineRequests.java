@@ -3,6 +3,7 @@ package safekit.node.module.replication;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.ha.generation.OverwritePlan;
 import safekit.core.replication.quarantine.QuarantineReason;
@@ -13,7 +14,7 @@ import safekit.replication.quarantine.Quarantines;
 /** Tells the replication where to save the files of this node that a resync replaces, and why. */
 final class QuarantineRequests {
     private final Quarantines all;
-    private final List<Path> directories;
+    private final Supplier<List<Path>> directories;
     private final Journal journal;
     private volatile boolean discard;
     private volatile String refusal = "";
@@ -22,7 +23,8 @@ final class QuarantineRequests {
      * @param directories the replicated directories, in the order of the configuration
      * @param discard whether {@code second discard} has started the module
      */
-    QuarantineRequests(Quarantines all, List<Path> directories, Journal journal, boolean discard) {
+    QuarantineRequests(
+            Quarantines all, Supplier<List<Path>> directories, Journal journal, boolean discard) {
         this.all = all;
         this.directories = directories;
         this.journal = journal;
@@ -48,25 +50,30 @@ final class QuarantineRequests {
     /**
      * The request for a resync; empty when the sender has had everything that is overwritten.
      *
-     * @param added whether a directory was added since the nodes were last paired
+     * @param added the positions of the directories that were added since the nodes were last
+     *     paired
      * @param differ whether a verification has found differences, which a full resync then replaces
      */
-    Optional<QuarantineRequest> forResync(OverwritePlan byRecords, boolean added, boolean differ) {
+    Optional<QuarantineRequest> forResync(
+            OverwritePlan byRecords, List<Integer> added, boolean differ) {
         refusal = "";
         boolean repairs = differ && byRecords.plan() == GenerationComparison.Copy.EVERYTHING;
-        OverwritePlan overwriting = added || repairs ? byRecords.savingEverything() : byRecords;
+        OverwritePlan overwriting =
+                !added.isEmpty() || repairs ? byRecords.savingEverything() : byRecords;
         if (overwriting.keep() == OverwritePlan.Keep.NOTHING) {
             return Optional.empty();
         }
         QuarantineReason reason =
-                added ? QuarantineReason.ADDED_DIRECTORY : QuarantineReason.REPAIR;
+                added.isEmpty() ? QuarantineReason.REPAIR : QuarantineReason.ADDED_DIRECTORY;
         if (byRecords.keep() != OverwritePlan.Keep.NOTHING) {
             reason = byRecords.givenUp() ? QuarantineReason.GIVEN_UP : QuarantineReason.SPLIT_BRAIN;
         }
         boolean byFile = overwriting.keep() == OverwritePlan.Keep.EVERYTHING;
+        boolean onlyAdded = !repairs && byRecords.keep() == OverwritePlan.Keep.NOTHING;
         return Optional.of(
                 request(overwriting.own(), overwriting.other(), byFile, reason)
-                        .withMayOverwrite(this::mayOverwrite));
+                        .withMayOverwrite(this::mayOverwrite)
+                        .covering(each -> !onlyAdded || added.contains(each)));
     }
 
     /**
@@ -79,6 +86,6 @@ final class QuarantineRequests {
     private QuarantineRequest request(
             long own, long other, boolean byFile, QuarantineReason reason) {
         return QuarantineRequest.of(
-                all, own, other, byFile, reason, directories, line -> journal.write(line, 0));
+                all, own, other, byFile, reason, directories.get(), line -> journal.write(line, 0));
     }
 }

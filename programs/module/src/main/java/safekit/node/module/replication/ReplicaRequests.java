@@ -39,15 +39,18 @@ final class ReplicaRequests {
     synchronized String answer(List<String> words) throws IOException {
         switch (words.getFirst()) {
             case ReplicaWords.FEED -> sendTo(ReplicaWords.Feed.parse(words));
-            case ReplicaWords.OFF -> {
-                order = null;
-                feed.setTarget(null);
-            }
+            case ReplicaWords.OFF -> endFeed();
             case ReplicaWords.FLUSH_AT_STOP ->
                     flushRequester = ProcessIdentity.of(Long.parseLong(words.get(1)));
             default -> {}
         }
         return feed.status().print();
+    }
+
+    /** safeadmin's next request begins a new feed, with the configuration that is active then. */
+    synchronized void endFeed() {
+        order = null;
+        feed.setTarget(null);
     }
 
     private void sendTo(ReplicaWords.Feed next) throws IOException {

@@ -58,7 +58,13 @@ public interface Replication extends AutoCloseable {
     /** Whether the directories carry the mark that this generation record names. */
     boolean anchorHolds(GenerationRecord generation);
 
-    /** Applies the {@code <rfs>} settings that can change at runtime. Any thread may call it. */
+    /** Marks the new directories of these settings, so that they count as a part of the data. */
+    default void markAdded(Rfs next) throws IOException {}
+
+    /**
+     * Applies the {@code <rfs>} settings that can change at runtime. Other directories take effect
+     * with the next {@link #mount} or {@link #unmount}. Any thread may call it.
+     */
     default void tune(Rfs changed) {}
 
     /** A change of the connection with the peer. The event loop makes it. */

@@ -23,15 +23,13 @@ import safekit.replication.ReplicatedDirectories;
  */
 final class WritebackVolumes {
     private final Path pauseFile;
-    private final Rfs rfs;
     private final ReplicatedDirectories served;
 
     /** The free bytes at the last check, by the position of each directory that has writeback. */
     private final Map<Integer, Long> free = new HashMap<>();
 
-    WritebackVolumes(ModuleHome home, Rfs rfs, ReplicatedDirectories served) {
+    WritebackVolumes(ModuleHome home, ReplicatedDirectories served) {
         pauseFile = home.userVar().resolve("writeback.paused");
-        this.rfs = rfs;
         this.served = served;
     }
 
@@ -39,10 +37,10 @@ final class WritebackVolumes {
      * Call this before each mount. The log is told of each directory that cannot have its
      * writeback.
      */
-    synchronized void choose(Consumer<String> log) throws IOException {
-        free.clear();
+    synchronized void choose(Rfs rfs, Consumer<String> log) throws IOException {
+        forgetFrom(served.mounted());
         List<ReplicatedDirectory> directories = rfs.directories();
-        for (int i = 0; i < directories.size(); i++) {
+        for (int i = served.mounted(); i < directories.size(); i++) {
             if (rfs.hasWriteback(directories.get(i))) {
                 long bytes = served.space(i).freeBytes();
                 if (!WritebackSpace.isAmple(bytes)) {
@@ -58,6 +56,11 @@ final class WritebackVolumes {
                 }
             }
         }
+    }
+
+    /** Stops watching the directories from this position on. */
+    synchronized void forgetFrom(int first) {
+        free.keySet().removeIf(index -> index >= first);
     }
 
     private static boolean hasQuotas(Path directory) throws IOException {

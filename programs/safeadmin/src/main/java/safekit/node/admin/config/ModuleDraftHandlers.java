@@ -254,18 +254,22 @@ record ModuleDraftHandlers(DaemonContext context) {
         var changes = new ArrayList<Change>();
         StaticChanges.live(before, next).forEach(each -> changes.add(Change.of(each, true)));
         StaticChanges.between(before, next).forEach(each -> changes.add(Change.of(each, false)));
-        return node(
-                module,
-                whileRunning(context.states().of(module.name()), before, next, keyChanges),
-                changes,
-                findings);
+        return node(module, whileRunning(module, before, next, keyChanges), changes, findings);
     }
 
-    private static Verdict whileRunning(
-            DisplayState state, ModuleConfig before, ModuleConfig next, boolean keyChanges) {
+    private Verdict whileRunning(
+            ModuleHome module, ModuleConfig before, ModuleConfig next, boolean keyChanges)
+            throws IOException {
+        DisplayState state = context.states().of(module.name());
         List<String> reasons = RunningModule.reasonsToStop(before, next, keyChanges);
+        if (reasons.isEmpty() && state.state().serves()) {
+            reasons = RunningModule.usersToStop(module, before, next);
+        }
         if (!reasons.isEmpty()) {
             return new Verdict(Effect.NEEDS_STOP, reasons);
+        }
+        if (state.state() != ModuleState.ALONE && !StaticChanges.appended(before, next).isEmpty()) {
+            return new Verdict(Effect.NEEDS_SECONDARY_STOP, List.of(PairChanges.DIRECTORIES));
         }
         boolean paired = state.state() == ModuleState.PRIM || state.state() == ModuleState.SECOND;
         if (paired && before.heart() != null && next.heart() != null) {

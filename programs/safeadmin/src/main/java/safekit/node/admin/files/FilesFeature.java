@@ -11,8 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import safekit.api.CommandFailed;
+import safekit.api.Common;
 import safekit.api.Problem.Code;
+import safekit.api.catalog.ChangeOperations;
 import safekit.api.catalog.ServiceOperations;
+import safekit.api.control.ChangePlan;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
@@ -162,8 +165,11 @@ public final class FilesFeature implements Feature {
         for (String typed : call.get(ServiceOperations.FILES)) {
             files.add(transfer.copyable(Path.of(typed)));
         }
-        Path store = storeOf(module.name()).orElse(null);
         boolean hasPeer = Files.notExists(module.replicaSite());
+        if (hasPeer && storeOf(module.name()).isEmpty()) {
+            addStore(module, call);
+        }
+        Path store = storeOf(module.name()).orElse(null);
         boolean follows = store != null;
         if (store != null) {
             follows = claim(module, store, files, hasPeer, call);
@@ -177,6 +183,34 @@ public final class FilesFeature implements Feature {
                     "Repeat this after each change, or see \"Synced files\" in the manual's page on unreplicated data.");
         }
         board.refresh();
+    }
+
+    /** If that is not possible now without an interruption, the files are copied only once. */
+    private void addStore(ModuleHome module, Call call) throws IOException, CommandFailed {
+        String name = module.name();
+        String peer = context.nodes().peerOf(module).orElse(null);
+        if (peer == null || context.modules().requiredConfig(name).directories().isEmpty()) {
+            return;
+        }
+        var add =
+                ChangeOperations.ADD_DIRECTORY
+                        .forModule(name)
+                        .with(ChangeOperations.DIRECTORY, ReplicatedDirectory.fileStoreOf(name));
+        try {
+            for (String node : List.of(context.cluster().required().ownNode(), peer)) {
+                boolean _ = transfer.choose(node, name, List.of(), false);
+            }
+            ChangePlan plan =
+                    context.handlers().invoke(add.with(Common.DRY_RUN_OPTION, true), call);
+            CommandFailed.require(
+                    plan.active().isEmpty() && plan.restarts().isEmpty(),
+                    "adding its store would interrupt the application");
+        } catch (CommandFailed notNow) {
+            call.warnWithLabel("%s cannot sync files yet: %s".formatted(name, notNow.sentence()));
+            return;
+        }
+        call.step("Adding the store of the synced files. The application keeps running.");
+        ChangePlan _ = context.handlers().invoke(add.with(ChangeOperations.YES, true), call);
     }
 
     /** Makes this node's versions those of the module. Returns false if the peer cannot sync. */

@@ -35,6 +35,7 @@ import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;
 import safekit.node.home.ModuleHome;
+import safekit.node.script.RestartSurvey;
 
 /** What {@code module add-service} and {@code module remove-service} change. */
 public record ServiceChanges(DaemonContext context, Call call) {
@@ -100,7 +101,7 @@ public record ServiceChanges(DaemonContext context, Call call) {
                                         replicated,
                                         learned),
                         next -> ModuleServices.managed(next.user()).equals(services),
-                        true,
+                        !RestartSurvey.selectsServices(module, config),
                         preparation.scripts(),
                         own,
                         _ -> {
@@ -242,7 +243,7 @@ public record ServiceChanges(DaemonContext context, Call call) {
                                                 + "\"[^>]*/>\\R",
                                         ""),
                 next -> ModuleServices.managed(next.user()).equals(services),
-                true);
+                !RestartSurvey.selectsServices(module, config));
     }
 
     private User userOf(ModuleHome module, ModuleConfig config) throws IOException, CommandFailed {

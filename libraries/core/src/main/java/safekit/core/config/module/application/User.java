@@ -32,6 +32,9 @@ public record User(
     /** The variable that is {@code yes} if the application's whole environment is replicated. */
     public static final String SELF_CONTAINED = "SELF_CONTAINED";
 
+    /** The variable that lists the TCP ports which a self-contained module's checker tests. */
+    public static final String PORTS = "PORTS";
+
     /** The ident of a service's checker. Those of its ports add an underscore and the number. */
     public static String ident(String service) {
         return service.replaceFirst("\\.service$", "")

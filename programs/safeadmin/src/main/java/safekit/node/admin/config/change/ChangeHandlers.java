@@ -17,6 +17,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -25,6 +26,7 @@ import safekit.api.catalog.ChangeOperations;
 import safekit.api.catalog.InitOperations;
 import safekit.api.catalog.UpgradeOperations;
 import safekit.api.control.ChangePlan;
+import safekit.api.control.Interruption;
 import safekit.core.config.IpAddress;
 import safekit.core.config.init.MacroChange;
 import safekit.core.config.init.TemplateFiles;
@@ -38,6 +40,7 @@ import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.replication.Durability;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.config.module.service.Mode;
+import safekit.core.ha.script.RestartScope;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.config.archive.Template;
 import safekit.node.admin.config.delivery.Delivery;
@@ -51,6 +54,7 @@ import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.errd.ModuleServices;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
+import safekit.node.script.RestartSurvey;
 
 /** Handles the {@link ChangeOperations}. Thread-safe. */
 public final class ChangeHandlers {
@@ -97,6 +101,23 @@ public final class ChangeHandlers {
         handlers.addAction(
                 ChangeOperations.PREPARE_DIRECTORY,
                 call -> NewDirectory.prepare(context.modules(), directory(call)));
+        handlers.add(ChangeOperations.INTERRUPTION, this::interruption);
+    }
+
+    private Interruption interruption(Call call) throws IOException, CommandFailed {
+        var survey =
+                new RestartSurvey(
+                        context.configured(call),
+                        active(call),
+                        Objects.requireNonNullElse(
+                                call.find(ChangeOperations.ADDED_DIRECTORIES), List.of()),
+                        Objects.requireNonNullElse(
+                                call.find(ChangeOperations.NEXT_SERVICES), List.of()));
+        RestartScope scope = survey.scope();
+        return new Interruption(
+                Stream.concat(scope.services().stream(), scope.containers().stream()).toList(),
+                scope.others(),
+                survey.bystanders());
     }
 
     private static void requireOneNode(Call call) throws CommandFailed {
@@ -317,7 +338,6 @@ public final class ChangeHandlers {
         return old;
     }
 
-    /** Always restarts, because most macros are variables that the start scripts read. */
     private ChangePlan setMacro(Call call) throws IOException, CommandFailed {
         var typed = new LinkedHashMap<String, String>();
         for (String setting : call.get(ChangeOperations.MACROS)) {
@@ -337,9 +357,12 @@ public final class ChangeHandlers {
         if (rejection != null) {
             throw invalid(rejection);
         }
+        boolean restarts =
+                macros.needsRestart(
+                        active, RestartSurvey.selectsServices(context.configured(call), active));
         return macros.isDoneIn(active)
                 ? ChangePlan.unchanged(call.module())
-                : run(new Change(macros.summary(), macros::edit, macros::isDoneIn, true), call);
+                : run(new Change(macros.summary(), macros::edit, macros::isDoneIn, restarts), call);
     }
 
     private ChangePlan addDirectory(Call call) throws IOException, CommandFailed {
@@ -438,6 +461,7 @@ public final class ChangeHandlers {
         }
         if (plan.active().isEmpty()
                 && plan.stops().isEmpty()
+                && plan.restarts().isEmpty()
                 && !String.valueOf(call.get(ChangeOperations.TIMEOUT))
                         .equals(ChangeOperations.TIMEOUT.defaultValue())) {
             call.warnIgnored("because nothing is restarted", ChangeOperations.TIMEOUT);

@@ -1,6 +1,8 @@
 package safekit.node.admin.config.change;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,25 +28,35 @@ import safekit.api.config.ModuleImpact.Effect;
 import safekit.api.control.ChangePlan;
 import safekit.api.control.ChangePlan.AddedDirectory;
 import safekit.api.control.ChangePlanner;
+import safekit.api.control.Interruption;
+import safekit.core.config.HostAddress;
 import safekit.core.config.Parsed;
 import safekit.core.config.Severity;
 import safekit.core.config.compare.Difference;
+import safekit.core.config.module.ConfigEdits;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.StaticChanges;
+import safekit.core.config.module.application.User;
+import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.config.module.service.Mode;
 import safekit.core.config.xml.XmlBytes;
 import safekit.node.admin.config.delivery.ModuleDelivery;
+import safekit.node.admin.config.local.RunningModule;
 import safekit.node.admin.control.NodeControl;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.SetupScript;
 import safekit.node.admin.platform.operation.Call;
+import safekit.node.errd.ModuleServices;
 import safekit.node.home.ModuleHome;
+import safekit.node.socket.HostNames;
 
 /** Checks a change on all nodes of its module before anything is stopped. */
 public record ChangeReview(DaemonContext context, Call call) {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int CONNECT_MILLIS = 5000;
     private static final String FILE = "userconfig.xml";
 
     /**
@@ -67,41 +79,139 @@ public record ChangeReview(DaemonContext context, Call call) {
             throw needsEditor(module, "the setting is missing, or is composed of macros");
         }
         ModuleConfig before = Objects.requireNonNull(context.modules().active(module.name()));
-        List<String> changes =
-                change == null ? differences(before, next) : change.summary().lines().toList();
+        var changes =
+                new ArrayList<>(
+                        change == null
+                                ? differences(before, next)
+                                : change.summary().lines().toList());
+        String trial = change == null ? xml : withoutNewCheckers(xml, next, change);
         List<String> paths = addedPaths(before, next);
-        if (paths.isEmpty()) {
-            var effects = new ArrayList<>(effects(xml));
-            if (change != null && change.restarts()) {
-                String unmet = SetupScript.unmet(module, next);
-                if (!unmet.isEmpty()) {
-                    throw new CommandFailed(Code.CONFLICT, "nothing was changed").because(unmet);
-                }
-                effects.add(Effect.NEEDS_STOP);
-            }
-            return planner.plan(changes, nodes(), effects, List.of(), null);
-        }
         List<AddedDirectory> added = inspect(paths);
+        var effects = new ArrayList<>(paths.isEmpty() ? effects(trial) : List.<Effect>of());
+        boolean needsStop =
+                paths.isEmpty()
+                        ? effects.contains(Effect.NEEDS_STOP)
+                        : !RunningModule.reasonsToStop(before, next, false).isEmpty()
+                                || (change == null && !variables(before).equals(variables(next)));
+        if (change != null
+                && paths.isEmpty()
+                && (change.restarts() || (!needsStop && !before.macros().equals(next.macros())))) {
+            String unmet = SetupScript.unmet(module, next);
+            if (!unmet.isEmpty()) {
+                throw new CommandFailed(Code.CONFLICT, "nothing was changed").because(unmet);
+            }
+        }
+        Interruption interruption = Interruption.NONE;
+        if (needsStop || (change != null && change.restarts())) {
+            effects.add(Effect.NEEDS_STOP);
+        } else if (next.mode() == Mode.MIRROR && !planner.activeNodes().isEmpty()) {
+            requireOpenPorts(before, next);
+            interruption = interruption(planner.activeNodes().getFirst(), paths, before, next);
+            changes.addAll(notes(interruption));
+        }
         ChangePlan plan =
                 planner.plan(
                         changes,
                         nodes(),
-                        List.of(Effect.NEEDS_STOP),
+                        effects,
+                        interruption,
                         added,
                         change != null && change.source() != null
                                 ? change.source()
-                                : call.find(ChangeOperations.SOURCE));
+                                : paths.isEmpty() ? null : call.find(ChangeOperations.SOURCE));
         // The nodes can validate the configuration only once its directories exist.
-        if (!call.has(Common.DRY_RUN)) {
+        if (!paths.isEmpty() && !call.has(Common.DRY_RUN)) {
             for (String path : paths) {
                 onAllNodes(
                         ChangeOperations.PREPARE_DIRECTORY
                                 .arguments()
                                 .with(ChangeOperations.DIRECTORY, path));
             }
-            var _ = effects(xml);
+            var _ = effects(trial);
         }
         return plan;
+    }
+
+    /** A checker cannot be tried before the change has written its program. */
+    private String withoutNewCheckers(String xml, ModuleConfig next, Change change)
+            throws IOException, CommandFailed {
+        Path bin = context.configured(call).current().resolve("bin");
+        return next.checkers().stream()
+                .filter(each ->
+                        each instanceof Checker.Custom custom
+                                && change.files().containsKey("bin/" + custom.exec())
+                                && Files.notExists(bin.resolve(custom.exec())))
+                .map(Checker::ident)
+                .reduce(xml, ConfigEdits::withoutChecker);
+    }
+
+    /** Those that only a restart applies. They may refer to a directory that the same edit adds. */
+    private static List<User.Variable> variables(ModuleConfig config) {
+        User user = config.user();
+        return user == null
+                ? List.of()
+                : user.variables().stream()
+                        .filter(each -> !List.of(User.SERVICES, User.HELPERS).contains(each.name()))
+                        .toList();
+    }
+
+    private Interruption interruption(
+            String primary, List<String> paths, ModuleConfig before, ModuleConfig next)
+            throws IOException, CommandFailed {
+        List<String> services = ModuleServices.managed(next.user());
+        if (paths.isEmpty() && services.equals(ModuleServices.managed(before.user()))) {
+            return Interruption.NONE;
+        }
+        var question =
+                ChangeOperations.INTERRUPTION
+                        .forModule(call.module())
+                        .with(ChangeOperations.ADDED_DIRECTORIES, paths)
+                        .with(ChangeOperations.NEXT_SERVICES, services);
+        return context.client().within(call).ask(primary, question, TIMEOUT);
+    }
+
+    private static List<String> notes(Interruption found) {
+        var notes = new ArrayList<String>();
+        if (!found.others().isEmpty()) {
+            notes.add(
+                    "The application must restart, because a new directory is in use by %s."
+                            .formatted(names(found.others())));
+        }
+        if (!found.bystanders().isEmpty()) {
+            notes.add(
+                    "A new directory is in use by %s. Enter or open it again afterwards, because changes from there would not be replicated."
+                            .formatted(names(found.bystanders())));
+        }
+        return notes;
+    }
+
+    private static String names(List<String> processes) {
+        return processes.getFirst() + (processes.size() > 1 ? " and others" : "");
+    }
+
+    /** The checker would restart the application for a port that is closed. */
+    private void requireOpenPorts(ModuleConfig before, ModuleConfig next) throws CommandFailed {
+        if (call.has(ModuleOperations.FORCE) || next.virtualAddresses().isEmpty()) {
+            return;
+        }
+        HostAddress address = next.virtualAddresses().getFirst().address();
+        for (String port : next.checkedPorts()) {
+            if (port.matches("[0-9]{1,5}") && !before.checkedPorts().contains(port)) {
+                try (var socket = new Socket()) {
+                    socket.connect(
+                            new InetSocketAddress(
+                                    HostNames.address(address), Integer.parseInt(port)),
+                            CONNECT_MILLIS);
+                } catch (IOException | IllegalArgumentException closed) {
+                    throw new CommandFailed(
+                                    Code.CONFLICT, "this change is likely to cause an outage")
+                            .because(
+                                    "port %s of %s does not answer: %s"
+                                            .formatted(port, address.host(), closed.getMessage()))
+                            .advise("\nStart its service first, or add --force to check it anyway");
+                }
+            }
+        }
     }
 
     ChangePlanner requireSettled() throws IOException, CommandFailed {

@@ -16,6 +16,7 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.ChangeOperations;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.control.ChangePlan;
+import safekit.api.control.ChangePlanner;
 import safekit.api.control.ControlPlan;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
@@ -47,26 +48,35 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
     private static final int UNLIMITED = 0;
     private static final Duration POLL = Duration.ofSeconds(1);
 
-    /** What worked before the change must work after it, and after its rollback. */
+    /**
+     * What worked before the change must work after it, and after its rollback.
+     *
+     * @param active the nodes on which the change restarts or mounts something
+     */
     private record Before(
             ControlPlan.Situation states,
+            List<String> active,
             Set<String> checkers,
             List<String> failures,
             boolean wasHealthy) {
         /** A rollback must reach the other nodes even if the application fails its checks. */
         Before forRollback() {
-            return new Before(states, checkers, failures, false);
+            return new Before(states, active, checkers, failures, false);
         }
     }
 
     void run() throws IOException, CommandFailed {
         ModuleHome module = context.configured(call);
+        ControlPlan.Situation states = nodes().situation();
+        List<String> active = isLive() ? new ChangePlanner(states).activeNodes() : plan.active();
+        boolean rollsBack = !plan.stops().isEmpty() || !active.isEmpty();
         var before =
                 new Before(
-                        nodes().situation(),
-                        workingCheckers(),
-                        failedScripts(plan.active()).stream().map(Problem::id).toList(),
-                        problems(plan.active()).stream().noneMatch(ChangeRun::failsChecks));
+                        states,
+                        active,
+                        active.isEmpty() ? Set.of() : workingCheckers(),
+                        failedScripts(active).stream().map(Problem::id).toList(),
+                        problems(active).stream().noneMatch(ChangeRun::failsChecks));
         Path previous = module.current().resolveSibling("." + module.name() + ".previous");
         keepLeftover(previous);
         new Delivery(context.modules(), module).copyAsActive(module.current(), previous);
@@ -74,14 +84,17 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
         try {
             switchOver();
             stop();
+            for (String node : isLive() ? active : List.<String>of()) {
+                await(node, ModuleState.ALONE, "is running alone");
+            }
             deliver(module, previous);
             applied = true;
-            startApplication(plan.active(), before);
+            startApplication(active, before);
         } catch (IOException | CommandFailed failed) {
-            if (!applied || plan.stops().isEmpty()) {
+            if (!applied || !rollsBack) {
                 discard(previous);
             }
-            if (plan.stops().isEmpty()) {
+            if (!rollsBack) {
                 throw failed;
             }
             call.warn("The change has failed. Rolling back.");
@@ -98,6 +111,12 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
             call.warn("The new configuration is active, but the module is not ready on all nodes.");
             throw failed;
         }
+    }
+
+    /** Whether the primary's module keeps running while it mounts or restarts something. */
+    private boolean isLive() {
+        return plan.active().isEmpty()
+                && !(plan.restarts().isEmpty() && plan.directories().isEmpty());
     }
 
     /** After a crash in {@link #restore}, it is the only copy of the administrator's edits. */
@@ -194,7 +213,9 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
     private void startApplication(List<String> active, Before before)
             throws IOException, CommandFailed {
         for (String node : active) {
-            nodes().start(node);
+            if (!isLive() || nodes().situation().of(node).is(ModuleState.STOP)) {
+                nodes().start(node);
+            }
         }
         for (String node : active) {
             try {
@@ -221,8 +242,10 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
                                 : Duration.ofSeconds(seconds()));
         while (true) {
             var down = new TreeSet<>(before.checkers());
-            down.retainAll(connectingCheckers().stream().map(Checker::resource).toList());
-            down.removeAll(workingCheckers());
+            if (!down.isEmpty()) {
+                down.retainAll(connectingCheckers().stream().map(Checker::resource).toList());
+                down.removeAll(workingCheckers());
+            }
             for (Problem each : failedScripts(active)) {
                 if (!before.failures().contains(each.id())) {
                     throw new CommandFailed(Code.FAILED, each.what()).because(each.cause());
@@ -252,7 +275,7 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
 
     private List<Checker> connectingCheckers() throws IOException, CommandFailed {
         ModuleConfig config = context.modules().active(plan.module());
-        return config == null || plan.active().isEmpty()
+        return config == null
                 ? List.of()
                 : config.checkers().stream()
                         .filter(each -> each instanceof Checker.Tcp || each instanceof Checker.Http)
@@ -300,17 +323,19 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
     private void rollBack(@Nullable Path previous, Before before, Exception cause)
             throws CommandFailed {
         try {
-            var reachable = new ArrayList<>(plan.active());
+            var reachable = new ArrayList<>(before.active());
             reachable.removeAll(nodes().situation().unreachable());
             if (previous != null) {
-                for (String node : reachable) {
-                    nodes().stop(node, UNLIMITED);
+                if (!isLive() || !restoreLive(previous)) {
+                    for (String node : reachable) {
+                        nodes().stop(node, UNLIMITED);
+                    }
+                    restore(previous);
                 }
-                restore(previous);
                 discard(previous);
             }
             startApplication(reachable, before);
-            if (reachable.size() < plan.active().size()) {
+            if (reachable.size() < before.active().size()) {
                 throw new CommandFailed(
                         Code.UNREACHABLE, "a node that ran the application is unreachable");
             }
@@ -349,6 +374,16 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
         }
         if (change == null) {
             call.step("Your edits remain in " + current + ", but are not applied.");
+        }
+    }
+
+    private boolean restoreLive(Path previous) throws IOException {
+        try {
+            restore(previous);
+            return true;
+        } catch (CommandFailed refused) {
+            call.warn("The rollback needs a restart: " + refused.sentence());
+            return false;
         }
     }
 

@@ -32,6 +32,7 @@ import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
+import safekit.node.script.RestartSurvey;
 
 /**
  * Implements {@code config}, {@code confcheck}, {@code confinfo} and {@code deconfig}. The caller
@@ -76,6 +77,7 @@ public record Configuration(Modules modules) {
         review.check(config);
         SecretVariables.protect(module, config);
         ModuleConfig former = modules.readable(name);
+        boolean isImmediate = former != null && RestartSurvey.selectsServices(module, former);
         ActiveTree tree = new ActiveTree(module);
         Path draft = tree.draft();
         FileTree.copy(module.current().resolve("conf"), draft.resolve("conf"));
@@ -105,7 +107,7 @@ public record Configuration(Modules modules) {
                 tree.forget();
             }
         }
-        if (running != null) {
+        if (running != null && !isImmediate) {
             changedServices(name, former, config).forEach(reporter::step);
         }
     }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.api.cluster.ModuleProtection;
+import safekit.core.base.Substate;
 import safekit.core.config.Finding;
 import safekit.core.config.compare.Difference;
 import safekit.core.config.compare.SharedSettings;
@@ -27,7 +28,9 @@ import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.supervision.ExclusiveWork;
 import safekit.node.admin.platform.supervision.Supervisor;
 import safekit.node.admin.platform.table.MirrorPairs;
+import safekit.node.admin.platform.volume.Volumes;
 import safekit.node.cluster.Cluster;
+import safekit.node.errd.ModuleServices;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 import safekit.node.setup.PairFile;
@@ -40,6 +43,8 @@ import safekit.node.store.UserSetting;
  * modules can be configured meanwhile. Thread-safe.
  */
 public final class Configurator {
+    private static final int RESTART_SECONDS = 60;
+
     private final DaemonContext context;
     private final MirrorPairs pairs;
     private final Runnable publish;
@@ -186,6 +191,7 @@ public final class Configurator {
             pairs.setPeer(module, peer);
         }
         RunningModule process = running(name, reporter);
+        ModuleConfig before = modules.requiredConfig(name);
         var switches = new ArrayList<String>();
         supervisor.whileStartBlocked(
                 name,
@@ -198,6 +204,25 @@ public final class Configurator {
         publish.run();
         new Firewall(module.home()).openModule(name, reporter);
         process.reset(switches, supervisor.settings().failover(module));
+        ModuleConfig after = modules.requiredConfig(name);
+        boolean remounts = !FreedDirectories.of(before).equals(FreedDirectories.of(after));
+        if (remounts) {
+            Volumes.inspect(module, after).accept();
+        }
+        if (remounts
+                || !ModuleServices.managed(before.user())
+                        .equals(ModuleServices.managed(after.user()))) {
+            // Until the restart has ended, the module would refuse the next command, or an undo.
+            boolean _ =
+                    context.states()
+                            .await(
+                                    name,
+                                    state ->
+                                            !state.state().serves()
+                                                    || state.substate() != Substate.Transient,
+                                    RESTART_SECONDS,
+                                    reporter);
+        }
     }
 
     private void applyWhileStopped(

@@ -18,6 +18,7 @@ import safekit.node.admin.platform.supervision.ModuleCalls;
 import safekit.node.admin.platform.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
+import safekit.node.script.RestartSurvey;
 import safekit.node.store.UserSetting;
 
 /** Applies a new configuration to a running module. */
@@ -28,7 +29,16 @@ public record RunningModule(String name, Modules modules, ModuleCalls calls, Rep
         boolean keyChanges =
                 !Configuration.keySignature(module.current())
                         .equals(Configuration.keySignature(module.active()));
-        List<String> reasons = reasonsToStop(modules.active(name), next, keyChanges);
+        ModuleConfig before = modules.active(name);
+        var reasons = new ArrayList<>(reasonsToStop(before, next, keyChanges));
+        if (before != null) {
+            // The undo of a delivery must be able to remove what that has added.
+            if (StaticChanges.between(next, before).isEmpty()) {
+                StaticChanges.between(before, next)
+                        .forEach(each -> reasons.remove(each.sentence()));
+            }
+            reasons.addAll(usersToStop(module, before, next));
+        }
         if (!reasons.isEmpty()) {
             reasons.forEach(reporter::warn);
             throw Supervisor.refusal(name, "cannot apply these changes while it is running")
@@ -36,6 +46,14 @@ public record RunningModule(String name, Modules modules, ModuleCalls calls, Rep
                             "to restart it with them, without a failover, run %s where you edited the files",
                             "safekit module apply -m " + name);
         }
+    }
+
+    /** The processes that need a restart of the whole application if the directories change. */
+    public static List<String> usersToStop(
+            ModuleHome module, ModuleConfig before, ModuleConfig next) throws IOException {
+        return RestartSurvey.of(module, before, next).directoryUsers().others().stream()
+                .map(each -> each + " uses a directory that is added or removed")
+                .toList();
     }
 
     /** The changes that a running module cannot apply. */
