@@ -47,6 +47,19 @@ new_postgresql() { # directory of its programs
     runuser -u postgres -- "$1/initdb" -N /srv/pg >/dev/null
 }
 
+test_postgresql_leaves_the_server_of_another_root_alone() {
+    local programs=(/usr/lib/postgresql/*/bin) other
+    new_postgresql "${programs[-1]}"
+    mkdir /srv/server
+    unshare -m sh -ec 'mount -t tmpfs tmpfs /srv/server; cd /srv/server; mkdir -p old usr srv/pg; mount --bind /usr usr
+        ln -s usr/bin usr/lib usr/lib64 .; cp /usr/bin/sleep postgres; pivot_root . old; cd /srv/pg; exec /postgres 600' &
+    other=$!
+    await grep -qx postgres /proc/$other/comm
+    prints 'answers on port' ./start_prim
+    ./stop_prim
+    grep -q '^State:.S' /proc/$other/status
+}
+
 test_postgresql_recognizes_the_server_of_rhel() {
     local programs=(/usr/lib/postgresql/*/bin)
     new_postgresql "${programs[-1]}"

@@ -23,7 +23,8 @@ public final class OpenPaths {
     public static boolean isWorkedIn(Path directory) throws IOException {
         Path real = directory.toRealPath();
         return ProcessTable.read().processes().stream()
-                .anyMatch(process -> leadsBelow(Path.of("/proc/" + process.id(), "cwd"), real));
+                .anyMatch(process ->
+                        leadsBelow(process.id(), Path.of("/proc/" + process.id(), "cwd"), real));
     }
 
     /**
@@ -34,7 +35,7 @@ public final class OpenPaths {
         Path open = Path.of("/proc", Long.toString(process), "fd");
         try (DirectoryStream<Path> numbers = Files.newDirectoryStream(open)) {
             for (Path number : numbers) {
-                if (leadsBelow(number, directory)) {
+                if (leadsBelow(process, number, directory)) {
                     return true;
                 }
             }
@@ -44,10 +45,14 @@ public final class OpenPaths {
         }
     }
 
-    private static boolean leadsBelow(Path number, Path directory) {
+    /** In a container or a whole server, the same path usually names a file on another device. */
+    private static boolean leadsBelow(long process, Path number, Path directory) {
         try {
             Path target = Files.readSymbolicLink(number);
-            return target.isAbsolute() && target.startsWith(directory);
+            return target.isAbsolute()
+                    && target.startsWith(directory)
+                    && (Files.isSameFile(Path.of("/proc/" + process, "root"), Path.of("/"))
+                            || Files.isSameFile(number, target));
         } catch (IOException closed) {
             return false;
         }

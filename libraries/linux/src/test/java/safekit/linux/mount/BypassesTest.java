@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.linux.file.FileTree;
+import safekit.linux.process.OpenPaths;
+import safekit.linux.process.ProcessEntry;
 
 /**
  * Real processes and mounts. The write protection stands for any mount of ours over the directory.
@@ -120,5 +122,20 @@ class BypassesTest {
         assertThat(bypassesOf(shell)).containsExactly("WORKING_DIRECTORY " + directory + "/sub");
         assertThat(bypassesOf(reader)).isEmpty();
         assertThat(bypassesOf(later)).isEmpty();
+    }
+
+    @Test
+    void a_server_with_its_own_files_at_the_same_path_neither_uses_nor_bypasses_the_directory()
+            throws IOException {
+        String server =
+                "mount --make-rprivate / && mount -t tmpfs tmpfs \"$E\" && cd \"$E\" && mkdir -p \"./$D\" usr && mount --bind /usr usr && ln -s usr/bin usr/lib usr/lib64 . && ";
+        String run = "mkdir old && pivot_root . old && cd \"$D\" && exec 7>table";
+        long _ = unshared(server + run);
+        assertThat(OpenPaths.users(directory)).isEmpty();
+        assertThat(OpenPaths.isWorkedIn(directory)).isFalse();
+        assertThat(Bypasses.find(directory, "fuse.safekit")).isEmpty();
+
+        long sharing = unshared(server + "mount --bind \"$D\" \"./$D\" && " + run);
+        assertThat(OpenPaths.users(directory)).map(ProcessEntry::id).containsExactly((int) sharing);
     }
 }
