@@ -136,8 +136,8 @@ public final class FileSurvey {
     }
 
     /**
-     * Adds the directories in /etc that only the packages of the files found so far supply. A
-     * program reads its settings there without naming them, as PHP does in Apache.
+     * Adds the directories and edited files in /etc that only the packages of the files found so
+     * far supply. A program reads its settings there without naming them, as PHP does in Apache.
      */
     public void addPackagedSettings() throws IOException {
         var packages = new HashSet<String>();
@@ -148,6 +148,7 @@ public final class FileSurvey {
                 packages.add(each.getValue().name());
             }
         }
+        packages.addAll(Packages.withParts(packages, Packages.installed()));
         // Another server, such as the one behind sendmail, belongs to its node.
         Map<String, Set<String>> layout = Packages.layout();
         var servers = new HashSet<String>();
@@ -158,13 +159,25 @@ public final class FileSurvey {
                 .filter(path -> path.endsWith(".service"))
                 .forEach(unit -> servers.removeAll(layout.getOrDefault(unit, Set.of())));
         packages.removeAll(servers);
+        var settings = new TreeSet<String>();
         for (var each : layout.entrySet()) {
             String path = each.getKey();
             boolean isOwn = path.startsWith("/etc/") && packages.containsAll(each.getValue());
-            if (isOwn && !path.contains("-available/") && Files.isDirectory(Path.of(path))) {
+            if (!isOwn || path.contains("-available/")) {
+                continue;
+            }
+            if (Files.isDirectory(Path.of(path))) {
                 open.add(NamedPath.byRoot(path));
+            } else {
+                settings.add(path);
             }
         }
+        Packages.owners(settings)
+                .forEach((path, owner) -> {
+                    if (owner.edited()) {
+                        open.add(NamedPath.byRoot(path));
+                    }
+                });
         followAll();
     }
 

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,6 +54,8 @@ public final class Packages {
 
     /**
      * @param state as dpkg names it, such as half-installed
+     * @param source the source package from which it was built
+     * @param dependencies as the package manager lists them
      * @param settings its configuration files, each with its MD5 sum, which rpm leaves empty
      */
     public record Installed(
@@ -60,6 +63,8 @@ public final class Packages {
             String version,
             String state,
             String priority,
+            String source,
+            String dependencies,
             Map<String, String> settings) {}
 
     /** The package of a file, and whether the file differs from what that has installed. */
@@ -128,16 +133,19 @@ public final class Packages {
         query(
                 List.of(
                         "-W",
-                        "-f=${Package}\\t${Version}\\t${db:Status-Status}\\t${Priority}\\n${Conffiles}\\n"),
+                        "-f=${Package}\\t${Version}\\t${db:Status-Status}\\t${Priority}\\t${source:Package}\\t${Depends}\\n${Conffiles}\\n"),
                 List.of(
                         "-qa",
-                        "--queryformat=%{NAME}\\t%{EVR}\\tinstalled\\t\\n[%{FILEFLAGS:fflags} %{FILENAMES}\\n]"),
+                        "--queryformat=%{NAME}\\t%{EVR}\\tinstalled\\t\\t%{SOURCERPM}\\t[%{REQUIRENAME},]\\n[%{FILEFLAGS:fflags} %{FILENAMES}\\n]"),
                 line -> {
                     String[] fields = line.split("\t", -1);
                     Matcher setting = SETTING.matcher(line);
-                    if (fields.length == 4 && !fields[0].contains(" ")) {
+                    if (fields.length == 6 && !fields[0].contains(" ")) {
                         var files = new TreeMap<String, String>();
-                        all.add(new Installed(fields[0], fields[1], fields[2], fields[3], files));
+                        all.add(
+                                new Installed(
+                                        fields[0], fields[1], fields[2], fields[3], fields[4],
+                                        fields[5], files));
                     } else if (isDpkg && setting.matches()) {
                         all.getLast().settings().put(setting.group(1), setting.group(2));
                     } else if (line.startsWith("c")) {
@@ -155,6 +163,28 @@ public final class Packages {
         Installed found = installed().get(name);
         return BASE_SYSTEM.matcher(name).matches()
                 || (found != null && found.priority().matches("required|important|standard"));
+    }
+
+    /**
+     * These packages, and those that they require from the same source. Distributions split a
+     * server, and put its settings into a package such as firebird3.0-common.
+     */
+    static Set<String> withParts(Set<String> names, Map<String, Installed> installed) {
+        var all = new HashSet<>(names);
+        var open = new ArrayDeque<>(names);
+        while (!open.isEmpty()) {
+            Installed whole = installed.get(open.remove());
+            if (whole == null) {
+                continue;
+            }
+            for (String word : whole.dependencies().split("[\\s,|:(]+", -1)) {
+                Installed part = installed.get(word);
+                if (part != null && part.source().equals(whole.source()) && all.add(word)) {
+                    open.add(word);
+                }
+            }
+        }
+        return all;
     }
 
     /** The first word of a service's name: {@code redis} for redis-server.service. */
