@@ -9,7 +9,7 @@ import { useNow } from '../ui/Time';
 import { groupBy, type Shared, sharedText, sharedWhat } from './shared';
 import { ToneIcon } from './ToneIcon';
 import { useModuleNames } from './useModuleNames';
-import { failoversOf, promotionsOf, verdictOf } from './verdict';
+import { failoversOf, isOvertaken, promotionsOf, verdictOf } from './verdict';
 
 const NAMED = 3;
 
@@ -23,7 +23,8 @@ export function VerdictPanel({ status, modules }: Props) {
   const { t } = useTranslation('monitoring');
   const { isError, dataUpdatedAt } = useStatus();
   const staleSince = useLive((live) => live.staleSince) ?? (isError ? dataUpdatedAt : undefined);
-  const { key, tone, count = 0, worst, module = '' } = verdictOf(status, staleSince !== undefined);
+  const isStale = staleSince !== undefined || isOvertaken(status, modules);
+  const { key, tone, count = 0, worst, module = '' } = verdictOf(status, isStale);
   const names = useModuleNames();
   const isUtc = timeZone.useValue() === 'utc';
   const titleOf = (shared: Shared) =>
@@ -97,7 +98,8 @@ function Whereabouts({ status, modules }: Props) {
     nodes: report?.serving ?? nodeNames(nodes.filter(isActive)),
   }));
   const heard = status.nodes.filter((each) => each.heard).length;
-  const nowhere = heard === status.nodes.length ? 'notRunning' : 'runsNowhere';
+  const isAllSeen = modules.every(({ nodes }) => nodes.every((each) => each.isReachable));
+  const nowhere = heard === status.nodes.length && isAllSeen ? 'notRunning' : 'runsNowhere';
   const [first] = running;
   const isTogether = running.every(
     ({ nodes, how }) =>

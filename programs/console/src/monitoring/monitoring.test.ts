@@ -4,7 +4,7 @@ import { checkersOf, hasDiverged, hasVirtualIps, heartbeatOf, replicationOf } fr
 import { summaryOf } from './summary';
 import { incidentsOf, occurrencesIn, siteLossesIn } from './incidents';
 import { sharedSteps, sharedText, sharedWhat } from './shared';
-import { groupsOf, type Matter, verdictOf } from './verdict';
+import { groupsOf, isOvertaken, type Matter, verdictOf } from './verdict';
 
 const mirror = (...sides: Parameters<typeof example>[1][]) => example('mirror', ...sides);
 
@@ -16,6 +16,13 @@ function verdictWith(...matters: Matter[]) {
 test('all is well only while the connection is current', () => {
   expect(verdictWith().key).toBe('well');
   expect(verdictOf(mirror('PRIM Ready', 'SECOND Ready').status, true).key).toBe('stale');
+});
+
+test('a report that all is well does not outlast the loss of the primary', () => {
+  const lost = mirror({ state: 'PRIM Ready', link: 'cut off' }, 'SECOND Ready');
+  expect(isOvertaken(lost.status, [lost.view])).toBe(true);
+  const paired = mirror('PRIM Ready', 'SECOND Ready');
+  expect(isOvertaken(paired.status, [paired.view])).toBe(false);
 });
 
 test('a problem needs no code in the console, and counts once with its consequences', () => {

@@ -1,4 +1,5 @@
 import type { Schema } from '../api/types';
+import { isActive, type ModuleView } from '../live/moduleView';
 import { groupBy, keyOf, type Shared } from './shared';
 import type { Tone } from './summary';
 
@@ -92,6 +93,14 @@ export interface Verdict {
   count?: number;
   /** The module that is not protected yet. */
   module?: string;
+}
+
+/** Whether events have shown the loss of a primary, which the last report does not know yet. */
+export function isOvertaken({ level }: Schema<'ClusterStatus'>, modules: ModuleView[]): boolean {
+  return (
+    level === 'well' &&
+    modules.some(({ nodes, report }) => !report && nodes.length > 0 && !nodes.some(isActive))
+  );
 }
 
 /** The headline for a node's verdict. The console itself judges only whether that is stale. */
