@@ -196,12 +196,15 @@ public final class ControlOperations {
                     .example("safekit prim -m db", "start on the node that has the data")
                     .add();
 
+    /** For a failback, whose records keep the other node from running the module. */
+    public static final Parameter<Boolean> AT_ONCE = Parameter.flag("atonce");
+
     public static final Operation<Done> PRIMFORCE =
             SUBJECT.action("primforce", Role.CONTROL)
                     .summary("start a mirror as primary even if its data is inconsistent")
                     .description(
                             "Like prim, but also with outdated or partly resynced data. Changes that only the other node has are lost, or moved to its quarantine.")
-                    .withModuleAndAuthor()
+                    .withModuleAndAuthor(AT_ONCE)
                     .example(
                             "safekit primforce -m db",
                             "start although the other node's data is newer")

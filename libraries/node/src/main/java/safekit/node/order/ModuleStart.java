@@ -47,6 +47,7 @@ public record ModuleStart(
                 "counted=" + (order.counted() ? 1 : 0),
                 "since=" + order.since(),
                 "discard=" + (order.discard() ? 1 : 0),
+                "atonce=" + (order.atOnce() ? 1 : 0),
                 "id=" + moduleId,
                 "node=" + nodeName);
     }
@@ -70,7 +71,8 @@ public record ModuleStart(
                                 on(named.getOrDefault("counted", "0")),
                                 "")
                         .withSince(number(named, "since", 0))
-                        .withDiscard(on(named.getOrDefault("discard", "0")));
+                        .withDiscard(on(named.getOrDefault("discard", "0")))
+                        .withAtOnce(on(named.getOrDefault("atonce", "0")));
         return new ModuleStart(
                 home.module(words.get(2)),
                 (int) number(named, "id", 1),

@@ -17,6 +17,8 @@ import safekit.core.diagnostics.message.Message;
  * @param nosync whether the node that gives its role away by {@code swap} waits for the command
  *     {@code second}
  * @param discard whether the first resync may replace this node's files without saving them
+ * @param atOnce whether the peer is known not to run, so that {@code primforce} need not wait for
+ *     its timeout
  */
 public record ModuleCommand(
         Command command,
@@ -26,30 +28,37 @@ public record ModuleCommand(
         String services,
         long since,
         boolean nosync,
-        boolean discard) {
+        boolean discard,
+        boolean atOnce) {
 
     /** An order without the options of {@code secondforce} and {@code swap}. */
     public ModuleCommand(
             Command command, boolean fullsync, String author, boolean counted, String services) {
-        this(command, fullsync, author, counted, services, 0, false, false);
+        this(command, fullsync, author, counted, services, 0, false, false, false);
     }
 
     /** The same order with the date of {@code secondforce -d}. */
     public ModuleCommand withSince(long seconds) {
         return new ModuleCommand(
-                command, fullsync, author, counted, services, seconds, nosync, discard);
+                command, fullsync, author, counted, services, seconds, nosync, discard, atOnce);
     }
 
     /** The same order as {@code swap nosync}. */
     public ModuleCommand withoutSync() {
         return new ModuleCommand(
-                command, fullsync, author, counted, services, since, true, discard);
+                command, fullsync, author, counted, services, since, true, discard, atOnce);
     }
 
     /** The same order with or without the consent of {@code second discard}. */
     public ModuleCommand withDiscard(boolean consent) {
         return new ModuleCommand(
-                command, fullsync, author, counted, services, since, nosync, consent);
+                command, fullsync, author, counted, services, since, nosync, consent, atOnce);
+    }
+
+    /** The same order with or without the wait for a silent peer. */
+    public ModuleCommand withAtOnce(boolean chosen) {
+        return new ModuleCommand(
+                command, fullsync, author, counted, services, since, nosync, discard, chosen);
     }
 
     private static final String CALLED_BY = "called by ";

@@ -73,7 +73,7 @@ final class WaitingPhase extends StartupPhase {
         if (isHeld()) {
             return;
         }
-        if (attempt().is(Command.keep)) {
+        if (attempt().is(Command.keep) || attempt().request().atOnce()) {
             // The administrator vouches for the silence, so a few unanswered queries are enough.
             if (since(node.detector.unansweredSince()) >= settings().suspicionNanos()) {
                 decidePrimWithoutPeer();

@@ -124,7 +124,13 @@ record StartHandlers(
                         command, start.fullsync(), "called by " + call.author(), false, "");
         try {
             context.supervisor()
-                    .start(name, order.withSince(start.since()).withDiscard(start.discard()));
+                    .start(
+                            name,
+                            order.withSince(start.since())
+                                    .withDiscard(start.discard())
+                                    .withAtOnce(
+                                            command == Command.primforce
+                                                    && call.has(ControlOperations.AT_ONCE)));
         } catch (CommandFailed refused) {
             if (startsAtBoot && command == Command.start && context.runs(name)) {
                 return; // The start at boot was waiting for the same thing, and came first.

@@ -22,7 +22,11 @@ record NodeSteps(Nodes nodes, Replicas replicas, String module, Reporter reporte
             case PRIM -> nodes.run(node, ControlOperations.PRIM.forModule(module));
             case PRIMFORCE -> {
                 reporter.step("Starting %s on %s".formatted(module, node));
-                nodes.run(node, ControlOperations.PRIMFORCE.forModule(module));
+                nodes.run(
+                        node,
+                        ControlOperations.PRIMFORCE
+                                .forModule(module)
+                                .with(ControlOperations.AT_ONCE, true));
             }
             case RESYNC ->
                     nodes.run(
@@ -36,7 +40,7 @@ record NodeSteps(Nodes nodes, Replicas replicas, String module, Reporter reporte
             }
             case RECORD -> replicas.setPromotion(module, step.promotion());
             case RECORD_SOLE_COPY -> replicas.setSoleCopy(module, node.isEmpty() ? null : node);
-            case EXCHANGE -> replicas.exchange(node);
+
             case LOOK -> {
                 return new Move.Event.Seen(
                         new ReplicaMove(nodes.conditions(module), null), nodes.own());

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -185,7 +186,12 @@ record Replicas(SharedEntries entries) {
      * reached.
      */
     void exchange(String node) throws IOException, CommandFailed {
-        String failure = entries.exchangeWithAll().get(node);
+        exchange(node, _ -> true);
+    }
+
+    /** The same with this node and only some of the others. */
+    void exchange(String node, Predicate<String> others) throws IOException, CommandFailed {
+        String failure = entries.exchangeWithAll(others.or(node::equals)).get(node);
         if (failure != null) {
             throw new CommandFailed(Code.UNREACHABLE, node + " cannot be reached").because(failure);
         }

@@ -74,6 +74,11 @@ record SiteSteps(Nodes nodes, Replicas replicas, SiteKeeper keeper, SiteSetup se
                         replicas.setPromotion(module, step.promotion());
                         keeper.updateStartBlock(plan);
                     });
+            case EXCHANGE -> {
+                // While the application is stopped, clients must not wait for a node that is off.
+                boolean runs = nodes.context().runs(site.name());
+                replicas.exchange(node, each -> runs || nodes.isOnline(each));
+            }
             case ANNOUNCE -> announce(module);
             case AWAIT_APPLICATION -> {
                 if (!node.isEmpty()) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.protocol.local.Refusal;
@@ -102,11 +103,15 @@ final class EntryExchange implements AutoCloseable {
 
     /** Returns the reason for each node that has not got the entries. */
     Map<String, String> exchangeWithAll() throws IOException {
+        return exchangeWithAll(_ -> true);
+    }
+
+    Map<String, String> exchangeWithAll(Predicate<String> isAsked) throws IOException {
         Members members = peers.members();
-        Map<String, String> failures = exchangeWith(members.others(), members);
+        List<String> asked = members.others().stream().filter(isAsked).toList();
+        Map<String, String> failures = exchangeWith(asked, members);
         // The first nodes lack what the later ones have answered.
-        List<String> reached =
-                members.others().stream().filter(node -> !failures.containsKey(node)).toList();
+        List<String> reached = asked.stream().filter(node -> !failures.containsKey(node)).toList();
         failures.putAll(exchangeWith(differing(reached), members));
         return failures;
     }

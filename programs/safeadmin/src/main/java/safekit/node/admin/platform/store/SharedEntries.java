@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
@@ -92,6 +93,11 @@ public final class SharedEntries implements AutoCloseable {
      */
     public Map<String, String> exchangeWithAll() throws IOException {
         return exchange.exchangeWithAll();
+    }
+
+    /** The same with some of the nodes. */
+    public Map<String, String> exchangeWithAll(Predicate<String> isAsked) throws IOException {
+        return exchange.exchangeWithAll(isAsked);
     }
 
     /** The nodes whose version cannot enforce the limits of API keys or {@code user logout}. */
