@@ -2475,6 +2475,8 @@ paths:
             schema:
               type: object
               properties:
+                atonce:
+                  type: boolean
                 expect:
                   type: string
                   description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
@@ -5331,6 +5333,9 @@ paths:
                 commit:
                   type: string
                   description: 'Write: every change waits for the secondary; sync: only fsync does, which is faster, but a failover can lose unsynced changes. By default the template''s mode'
+                unencrypted:
+                  type: string
+                  description: The nodes that may store unencrypted copies of data from an encrypted volume
                 source:
                   type: string
                   description: The node whose data is kept; by default this one, unless only the other has files
@@ -5613,6 +5618,11 @@ paths:
         description: 'Write: every change waits for the secondary; sync: only fsync does, which is faster, but a failover can lose unsynced changes. By default the template''s mode'
         schema:
           type: string
+      - name: unencrypted
+        in: query
+        description: The nodes that may store unencrypted copies of data from an encrypted volume
+        schema:
+          type: string
       - name: source
         in: query
         description: The node whose data is kept; by default this one, unless only the other has files
@@ -5729,6 +5739,9 @@ paths:
                 commit:
                   type: string
                   description: 'Write: every change waits for the secondary; sync: only fsync does, which is faster, but a failover can lose unsynced changes. By default the template''s mode'
+                unencrypted:
+                  type: string
+                  description: The nodes that may store unencrypted copies of data from an encrypted volume
                 source:
                   type: string
                   description: The node whose data is kept; by default this one, unless only the other has files
@@ -6874,6 +6887,177 @@ paths:
               additionalProperties: false
             example:
               directory: example
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/ChangePlan'
+                - $ref: '#/components/schemas/ChangePlan'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/declare-local:
+    post:
+      operationId: postModuleDeclareLocal
+      tags:
+      - modules
+      summary: Let each node of a mirror have its own version of some files
+      description: Status no longer warns of them. It edits userconfig.xml, then proceeds like module apply. The application keeps running.
+      x-role: Admin
+      x-operation: module declare-local
+      x-command: safekit module declare-local -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                paths:
+                  type: array
+                  items:
+                    type: string
+                  description: Directories or files; by default all that status lists as staying behind on this node
+                seconds:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  default: 300
+                  description: Roll back if the application does not work after this time
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Carry out the plan without being asked
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/ChangePlan'
+                - $ref: '#/components/schemas/ChangePlan'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/allow-unencrypted:
+    post:
+      operationId: postModuleAllowUnencrypted
+      tags:
+      - modules
+      summary: Let a node store unencrypted copies of a mirror's encrypted data
+      description: It edits userconfig.xml, then proceeds like module apply. The application keeps running.
+      x-role: Admin
+      x-operation: module allow-unencrypted
+      x-command: safekit module allow-unencrypted -m AM NODE
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                node:
+                  type: string
+                  description: A node of the mirror, or its replica
+                  examples:
+                  - example
+                seconds:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  default: 300
+                  description: Roll back if the application does not work after this time
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Carry out the plan without being asked
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              required:
+              - node
+              additionalProperties: false
+            example:
+              node: example
       responses:
         '200':
           description: 'With wait: the job has ended'

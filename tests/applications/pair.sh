@@ -54,7 +54,11 @@ put_both() { tee "$work/node1$1" >"$work/node2$1" && chmod "${2:-644}" "$work"/n
 # mosquitto_sub can survive SIGTERM if its server is lost in the middle of a request.
 client() { outside timeout --kill-after=5 20 chroot "$image" env LANG=C.UTF-8 "$@"; }
 optional() { if declare -F "$1_$2" >/dev/null; then "$1_$2"; fi; }
-init() { logged "$1.init" on node1 safekit init -m "$@" --yes; } # module, options
+init() { # module, options. The hosts' other files may stay behind.
+    logged "$1.init" on node1 safekit init -m "$@" --yes || return
+    if grep -q 'and stay behind' "$work/$1.init"; then declare_local "$1"; fi
+}
+declare_local() { logged local.log on node1 safekit module declare-local -m "$1" --yes; } # module
 refuses() { # pattern, options of init
     expect "$1" on node1 safekit init -m refused "${@:2}" --yes
     [ ! -e "$work/node1/opt/safekit/modules/refused" ] || fail "init has accepted ${*:2}"

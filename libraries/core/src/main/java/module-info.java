@@ -27,6 +27,7 @@ module safekit.core {
     exports safekit.core.config.upgrade;
     exports safekit.core.config.xml;
     exports safekit.core.diagnostics.anonymize;
+    exports safekit.core.diagnostics.firewall;
     exports safekit.core.diagnostics.health;
     exports safekit.core.diagnostics.message;
     exports safekit.core.diagnostics.metrics;

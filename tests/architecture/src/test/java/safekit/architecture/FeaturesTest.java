@@ -30,6 +30,7 @@ class FeaturesTest {
                     "control",
                     "coverage",
                     "data",
+                    "encryption",
                     "files",
                     "health",
                     "imports",

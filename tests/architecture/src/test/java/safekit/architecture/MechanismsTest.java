@@ -105,6 +105,8 @@ class MechanismsTest {
                         // Only root can change these paths: SafeKit's own, units and devices.
                         "ApplicationLog",
                         "CopyOnWriteView",
+                        "DiskEncryption",
+                        "EncryptionFeature",
                         "ModuleContexts",
                         "ResolvedService",
                         "SystemZone",

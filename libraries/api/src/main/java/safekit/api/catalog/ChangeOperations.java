@@ -10,6 +10,7 @@ import safekit.api.Operation.Group;
 import safekit.api.Operation.Subject;
 import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
+import safekit.api.Parameter.Suggestions;
 import safekit.api.Role;
 import safekit.api.config.ModuleData;
 import safekit.api.control.ChangePlan;
@@ -40,6 +41,17 @@ public final class ChangeOperations {
             Parameter.list("more")
                     .asWord("MORE...")
                     .described("further directories, which need no further resync");
+    public static final Parameter<List<String>> PATHS =
+            Parameter.list("paths")
+                    .asWord("PATH...")
+                    .described(
+                            "directories or files; by default all that status lists as staying behind on this node");
+    public static final Parameter<String> NODE =
+            Parameter.text("node")
+                    .asWord("NODE")
+                    .required()
+                    .suggesting(Suggestions.NODES)
+                    .described("a node of the mirror, or its replica");
     public static final Parameter<List<String>> MACROS =
             Parameter.list("set")
                     .asOption("--set", "NAME=VALUE...")
@@ -123,6 +135,26 @@ public final class ChangeOperations {
                     .example(
                             "safekit module add-directory /srv/fast -m db",
                             "replicate a tablespace")
+                    .add();
+
+    public static final Operation<ChangePlan> DECLARE_LOCAL =
+            change("module declare-local", PATHS)
+                    .summary("let each node of a mirror have its own version of some files")
+                    .description(
+                            "Status no longer warns of them. It edits userconfig.xml, then proceeds like module apply. The application keeps running.")
+                    .example(
+                            "safekit module declare-local /var/lib/search-index -m db",
+                            "accept that each node builds its own index")
+                    .add();
+
+    public static final Operation<ChangePlan> ALLOW_UNENCRYPTED =
+            change("module allow-unencrypted", NODE)
+                    .summary("let a node store unencrypted copies of a mirror's encrypted data")
+                    .description(
+                            "It edits userconfig.xml, then proceeds like module apply. The application keeps running.")
+                    .example(
+                            "safekit module allow-unencrypted node2 -m db",
+                            "accept that node2 does not use dm-crypt")
                     .add();
 
     public static final Operation<ChangePlan> ADD_SERVICE =

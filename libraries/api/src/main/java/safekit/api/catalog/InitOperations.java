@@ -111,6 +111,12 @@ public final class InitOperations {
                     .asOption("--image", "size")
                     .described(
                             "store each directory in an image of this size, such as 20G, which is much faster for small files");
+    public static final Parameter<String> UNENCRYPTED =
+            Parameter.text("unencrypted")
+                    .asOption("--unencrypted", "node,node")
+                    .suggesting(Suggestions.NODES)
+                    .described(
+                            "the nodes that may store unencrypted copies of data from an encrypted volume");
     public static final Parameter<String> SOURCE =
             Parameter.text("source")
                     .asOption("--source", "node")
@@ -174,6 +180,7 @@ public final class InitOperations {
         PASSWORD,
         IMAGE,
         COMMIT,
+        UNENCRYPTED,
         SOURCE
     };
 

@@ -358,5 +358,14 @@ public final class MonitoringOperations {
                     .with(USERS, GROUPS)
                     .add();
 
+    public static final Parameter<List<String>> PATHS =
+            Parameter.list("paths").withDefault(List.of());
+
+    public static final Operation<HealthFacts> HEALTHCHECK_DISKS =
+            SUBJECT.peerQuery("healthcheck disks", Role.ADMIN, HealthFacts.class)
+                    .summary("find out whether these paths and SAFEVAR are on encrypted volumes")
+                    .with(PATHS)
+                    .add();
+
     private MonitoringOperations() {}
 }

@@ -148,6 +148,8 @@ final class VocabularyTables {
             safe/service/rfs/replicated/notreplicated@regexpath|text||no|extended regular expression, searched for in the path relative to the replicated directory. With a leading `!`, only matching paths are replicated
             safe/service/rfs/local|||yes|declares that each node may have its own version of a path outside the replicated directories
             safe/service/rfs/local@path|an absolute path, starting with /|required|yes|a directory or file that is not reported as unreplicated data
+            safe/service/rfs/unencrypted|||yes|lets a node store unencrypted copies of encrypted data
+            safe/service/rfs/unencrypted@node|text|required|yes|a node of the mirror, or its replica
             safe/service/user|||yes|enables the scripts; without it, no script runs
             safe/service/user@forcestoptimeout|time in s|300s|yes|the same for its second run, with `force`
             safe/service/user@logging|`userlog`, `none`|userlog|yes|`userlog`: the output of each script run goes to a file `SAFEVAR/modules/AM/userlog_*.ulog`; `none`: it is discarded

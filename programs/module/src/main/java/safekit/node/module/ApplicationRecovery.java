@@ -161,6 +161,17 @@ final class ApplicationRecovery implements AutoCloseable {
         return ApplicationProblems.withErrors(problem, activity == null ? "" : activity.errors());
     }
 
+    /** The board learns of a failed script only at its next poll, and forgets it during a retry. */
+    List<Problem> withFailedStart(List<Problem> open) {
+        return state.hasFailedStart(parts.config().application())
+                ? parts.scripts()
+                        .lastFailedStart()
+                        .map(each ->
+                                RecoveryProblems.withFailedStart(open, each, parts.config().mode()))
+                        .orElse(open)
+                : open;
+    }
+
     List<Problem> problems() {
         String module = parts.home().name();
         if (!isOn()) {

@@ -143,7 +143,7 @@ final class Requests {
         text.append(" cluster=").append(Long.toHexString(module.cluster().newestUsableId()));
         text.append(" epoch=").append(parts.windows().startEpoch()).append('\n');
         text.append(module.condition().print()).append('\n');
-        for (Problem problem : parts.problems().all()) {
+        for (Problem problem : parts.recovery().withFailedStart(parts.problems().all())) {
             text.append(ProblemCodec.print(problem)).append('\n');
         }
         return text.toString();

@@ -10,9 +10,11 @@ import safekit.node.admin.config.ConfigFeature;
 import safekit.node.admin.control.ControlFeature;
 import safekit.node.admin.coverage.ComparisonMonitor;
 import safekit.node.admin.coverage.CoverageFeature;
+import safekit.node.admin.coverage.UndecidedMonitor;
 import safekit.node.admin.data.DataFeature;
 import safekit.node.admin.data.ResyncHandlers;
 import safekit.node.admin.drill.DrillFeature;
+import safekit.node.admin.encryption.EncryptionFeature;
 import safekit.node.admin.files.FilesFeature;
 import safekit.node.admin.health.HealthFeature;
 import safekit.node.admin.imports.ImportFeature;
@@ -76,7 +78,10 @@ final class Features {
         var health = daemon.add(new HealthFeature(context, board, local.conditions()));
         var files = daemon.add(new FilesFeature(context, board));
         var comparisons = new ComparisonMonitor(context, board, files::syncedWith);
-        daemon.add(new CoverageFeature(context, board, comparisons));
+        var undecided = new UndecidedMonitor(context, files::pathsOf);
+        daemon.add(new CoverageFeature(context, board, comparisons, undecided));
+        health.addRisks(
+                daemon.add(new EncryptionFeature(context, board, local.conditions()))::risks);
         health.addRisks(comparisons::leftBehind);
         var status =
                 daemon.add(new MonitoringFeature(context, board, boots, local, records)).status();
@@ -105,10 +110,14 @@ final class Features {
         var replica =
                 daemon.add(
                         new ReplicaFeature(context, board, store, restore, status, files, boots));
-        daemon.add(new BackupFeature(restore, board, store, replica.promotedCopies()));
+        var backup = daemon.add(new BackupFeature(restore, board, store, replica.promotedCopies()));
+        health.addRisks(backup::risks);
         health.addRisks(replica::risks);
         metrics.add(replica.metrics());
-        daemon.add(new InitFeature(context, cluster, arbiter.changes(), config.changes(), imports));
+        daemon.add(
+                new InitFeature(
+                        context, cluster, arbiter.changes(), config.changes(), imports, undecided));
+
         daemon.add(new SupportFeature(home));
         return web;
     }

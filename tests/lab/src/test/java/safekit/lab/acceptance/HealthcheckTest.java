@@ -3,15 +3,20 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import safekit.lab.host.Await;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * {@code safekit healthcheck} and what it contributes to {@code safekit status}. Lab hosts share
@@ -133,12 +138,106 @@ class HealthcheckTest extends OnTwoNodes {
         node2.sh("test -e " + node2.replicated() + "/unreplicated").orThrow();
     }
 
+    private static List<String> commands(Outcome check, String code) {
+        return new JsonMapper()
+                .readTree(check.out()).findParents("code").stream()
+                        .filter(each -> each.get("code").asString().equals(code))
+                        .flatMap(each -> each.get("steps").valueStream())
+                        .map(step -> step.get("command").asString())
+                        .toList();
+    }
+
+    @ParameterizedTest
+    @Order(4)
+    @ValueSource(
+            strings = {
+                "iptables -A INPUT -p tcp --dport 9600 -j REJECT",
+                "nft 'table inet own { chain in { type filter hook input priority 0; iif lo accept; tcp dport { 80, 9600 } drop; }; }'"
+            })
+    void a_port_that_only_one_firewall_blocks_is_an_error_until_the_printed_command_is_run(
+            String block) {
+        pair.paired();
+        node1.sh(
+                        "sed -i 's|<user [^>]*>$|&<var name=\"PORT\" value=\"9600\"/>|' safekit/modules/notes/conf/userconfig.xml")
+                .orThrow();
+        node1.safekit("-H", "*", "-E", "notes").orThrow();
+        node2.sh(block).orThrow();
+        Outcome check = node1.attempt("healthcheck", "-o", "json");
+        assertThat(check.exit()).as(check.toString()).isOne();
+        statusSays(node1, "FIREWALLS_DIFFER");
+        commands(check, "FIREWALLS_DIFFER").forEach(command -> paste(node2, command));
+        node1.attempt("healthcheck").orThrow();
+        node1.swap().becomes("SECOND Ready");
+        try (var client = pair.client()) {
+            client.awaitProgress(PROGRESS);
+        }
+        node2.sh("iptables -F INPUT; nft 'table inet own; delete table inet own'").orThrow();
+    }
+
+    /** Shows the host's disk as a dm-crypt device, which the machine's kernel may lack. */
+    static void encrypt(Node node) {
+        node.sh(
+                        "mkdir -p /run/crypt/dm && echo CRYPT-LUKS2-0-disk >/run/crypt/dm/uuid && mount --bind /run/crypt /sys/dev/block/$(mountpoint -d %s)"
+                                .formatted(node.host().disk()))
+                .orThrow();
+    }
+
+    @Test
+    @Order(5)
+    void encrypted_data_gets_to_an_unencrypted_node_only_with_consent() {
+        pair.paired();
+        String disk = node1.host().disk().toString();
+        pair.nodes().forEach(node -> node.sh("mkdir -p early late added").orThrow());
+        Function<String, String> init =
+                name ->
+                        "safekit/safekit init -m %s --ip %s --services '' --directory %s/%1$s --witness none --yes"
+                                .formatted(
+                                        name,
+                                        pair.lab().lans().getFirst().address(200 + name.length()),
+                                        disk);
+        node1.sh(init.apply("early")).orThrow();
+        encrypt(node1);
+
+        Outcome check = node1.attempt("healthcheck", "-o", "json");
+        assertThat(commands(check, "UNENCRYPTED_COPY"))
+                .containsExactly("safekit module allow-unencrypted node2 -m notes");
+        statusSays(node2, "UNENCRYPTED_COPY");
+        assertThat(node1.attempt("module", "add-directory", disk + "/added", "--yes").err())
+                .contains("allow-unencrypted node2");
+        assertThat(node1.sh(init.apply("late")).err()).contains("--unencrypted node2");
+        assertThat(node1.with("early").attempt("module", "start", "--source", "node1").err())
+                .contains("allow-unencrypted node2");
+        assertThat(node2.with("early").state()).isEqualTo("STOP NotReady");
+
+        node1.sh(init.apply("late") + " --unencrypted node2").orThrow();
+        for (String module : List.of("notes", "early")) {
+            node1.with(module).order("module", "allow-unencrypted", "node2", "--yes");
+        }
+        node1.with("early").order("module", "start", "--source", "node1");
+        assertThat(node1.safekit("healthcheck", "-o", "json").out())
+                .doesNotContain("UNENCRYPTED_COPY");
+        for (String module : List.of("early", "late")) {
+            node1.with(module).order("module", "stop");
+            pair.nodes().forEach(node -> node.with(module).order("module", "uninstall"));
+        }
+        statusSays(node1, WELL);
+    }
+
+    @Test
+    @Order(8)
+    void all_is_not_well_just_after_a_power_loss() {
+        pair.paired();
+        statusSays(node2, WELL);
+        node1.host().powerOff();
+        assertThat(node2.safekit("status").exit()).isNotZero();
+    }
+
     private static void paste(Node node, String command) {
         node.sh("PATH=" + node.safe() + ":$PATH; " + command).orThrow();
     }
 
     @Test
-    @Order(4)
+    @Order(7)
     void neither_a_frozen_disk_nor_a_silent_node_holds_the_check() {
         pair.paired();
         String disk = node1.host().disk().toString();

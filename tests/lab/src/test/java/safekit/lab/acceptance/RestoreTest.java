@@ -6,6 +6,7 @@ import static safekit.lab.acceptance.WithArbiter.awaitStatus;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
 
 /** Restores into a module: through other volumes, and with a power loss in the middle. */
@@ -50,6 +51,28 @@ class RestoreTest extends WithBackups {
         pair.becomesEqual();
         assertThat(sh(node2, "cat replicated/file")).isEqualTo(text + "\n");
         pair.nodes().forEach(node -> awaitStatus(node, "All is well."));
+    }
+
+    @Test
+    void a_restore_fails_with_the_start_of_the_application() {
+        String script = "safekit/private/modules/notes/bin/start_prim";
+        sh(node1, "sed -i '2i exit 1' " + script);
+        Outcome outcome = node1.attempt("backup", "restore", "--yes");
+        sh(node1, "sed -i 2d " + script);
+        assertThat(outcome.exit()).as(outcome.toString()).isOne();
+        assertThat(outcome.err()).contains("start_prim");
+        pair.converges();
+        node1.order("restart");
+        bothNodesHave("saved");
+    }
+
+    @Test
+    void a_node_without_restic_fails_the_health_check() {
+        sh(node2, "mount --bind /dev/null " + SYSTEM_RESTIC);
+        Outcome check = node1.attempt("healthcheck", "-o", "json");
+        assertThat(check.exit()).as(check.toString()).isOne();
+        assertThat(check.out()).contains("BACKUP_NEEDS_RESTIC", "install -y restic");
+        awaitStatus(node1, "BACKUP_NEEDS_RESTIC");
     }
 
     @Test

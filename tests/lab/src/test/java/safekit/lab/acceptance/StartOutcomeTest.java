@@ -65,6 +65,35 @@ class StartOutcomeTest extends OnTwoNodes {
         failsWithTheScript(action);
     }
 
+    /** Without escalation, the module's state alone says nothing about the application. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "recovery=\"escalate\""})
+    void init_fails_with_the_start(String recovery) {
+        node1.sh(
+                        """
+                        set -e
+                        safekit/safekit module install -m draft mirror.safe
+                        cd safekit/modules/draft
+                        rm bin/*
+                        printf '#!/bin/sh\\nexit 1\\n' | install /dev/stdin bin/start_both
+                        printf '#!/bin/sh\\n' | install /dev/stdin bin/stop_both
+                        echo '<safe><service mode="light" %s><user/></service></safe>' >conf/userconfig.xml
+                        cd ../../..
+                        safekit/safekit module package -m draft /tmp/broken.safe
+                        safekit/safekit module uninstall -m draft
+                        """
+                                .formatted(recovery))
+                .orThrow();
+        Outcome outcome =
+                node1.safekit("init", "/tmp/broken.safe", "-m", "broken", "--start", "--yes");
+        assertThat(outcome.exit()).as(outcome.toString()).isOne();
+        assertThat(outcome.err()).contains("start_both");
+        pair.nodes().forEach(node -> node.with("broken").order("stop"));
+        pair.nodes().forEach(node -> node.with("broken").order("waitstop"));
+        pair.nodes().forEach(node -> node.with("broken").order("module", "uninstall"));
+        node1.sh("rm /tmp/broken.safe").orThrow();
+    }
+
     @Test
     void a_restart_after_a_repair_succeeds() {
         breakApplication();

@@ -52,6 +52,17 @@ public final class ConfigEdits {
                 xml, "rfs", "<replicated dir=\"" + FilledTemplate.escaped(directory) + "\"/>");
     }
 
+    /** Lets each node have its own version of a path. */
+    public static String withLocal(String xml, String path) {
+        return withChild(xml, "rfs", "<local path=\"" + FilledTemplate.escaped(path) + "\"/>");
+    }
+
+    /** Lets a node store unencrypted copies. */
+    public static String withUnencrypted(String xml, String node) {
+        return withChild(
+                xml, "rfs", "<unencrypted node=\"" + FilledTemplate.escaped(node) + "\"/>");
+    }
+
     /**
      * Keeps a directory from inheriting {@code commit="sync"}, which suits only programs that sync
      * what they acknowledge.

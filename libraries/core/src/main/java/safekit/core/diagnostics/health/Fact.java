@@ -109,6 +109,25 @@ public sealed interface Fact {
         }
     }
 
+    /** Whether dm-crypt lies below a path. */
+    record Disk(String path, boolean encrypted) implements Fact {}
+
+    /**
+     * A port on which clients may connect.
+     *
+     * @param unit the systemd unit that listens; empty if it is known to be the application's port
+     */
+    record Listener(String unit, String protocol, long port) implements Fact {}
+
+    /**
+     * The ports that one chain of the firewall closes to all clients. Without such a chain, a node
+     * reports one that closes nothing.
+     *
+     * @param ranges such as 1-21,23-65535
+     * @param command opens the port that replaces its {@code {}}
+     */
+    record ClosedPorts(String protocol, String ranges, String command) implements Fact {}
+
     /** The interface that connects this node to a network of the cluster. */
     record Link(String lan, String device, long mtu) implements Fact {}
 
@@ -148,7 +167,8 @@ public sealed interface Fact {
         PACKAGES,
         CONFIGURATION,
         SELINUX,
-        NETWORK
+        NETWORK,
+        FIREWALL
     }
 
     /** Why a node delivered no facts. */

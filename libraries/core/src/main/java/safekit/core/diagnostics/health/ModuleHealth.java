@@ -54,6 +54,7 @@ public record ModuleHealth(String module, List<NodeFacts> nodes, List<CheckResul
                     case OWNERS -> List.of(Fact.Topic.OWNERS, Fact.Topic.ACCOUNTS);
                     case SERVICES -> List.of(Fact.Topic.SERVICES);
                     case PACKAGES -> List.of(Fact.Topic.PACKAGES);
+                    case PORTS -> List.of(Fact.Topic.FIREWALL);
                     case REQUIREMENTS -> List.of(Fact.Topic.REQUIREMENTS);
                     default -> List.of(Fact.Topic.VOLUMES);
                 };

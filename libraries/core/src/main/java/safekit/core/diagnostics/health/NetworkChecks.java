@@ -19,6 +19,7 @@ final class NetworkChecks {
     private NetworkChecks() {}
 
     static void compare(CheckedModule module, List<NodeFacts> nodes, List<CheckResult> results) {
+        FirewallChecks.compare(nodes, new CheckLog(Check.PORTS, results));
         if (nodes.size() > 1 && NodeFacts.allHave(nodes, Fact.Topic.NETWORK)) {
             mtu(nodes, new CheckLog(Check.MTU, results));
             ports(module, nodes, new CheckLog(Check.PORTS, results));

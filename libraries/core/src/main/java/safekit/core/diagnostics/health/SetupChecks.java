@@ -130,6 +130,9 @@ public final class SetupChecks {
                 distinct.putIfAbsent(problem.id(), problem);
             }
         }
-        distinct.values().forEach(log::warn);
+        for (Problem each : distinct.values()) {
+            boolean endsBackups = each.code() == ProblemCode.BACKUP_NEEDS_RESTIC;
+            log.add(endsBackups ? CheckResult.Level.ERROR : CheckResult.Level.WARN, each);
+        }
     }
 }

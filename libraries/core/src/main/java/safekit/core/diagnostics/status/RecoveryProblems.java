@@ -2,6 +2,8 @@ package safekit.core.diagnostics.status;
 
 import static safekit.core.diagnostics.problem.Text.phrase;
 
+import java.util.ArrayList;
+import java.util.List;
 import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Impact;
@@ -34,6 +36,16 @@ public final class RecoveryProblems {
                 .about(checkerDown.subject().item())
                 .with("detail", error.equals(Text.empty()) ? error : phrase("detail", error))
                 .fixedBy("safekit log application -m " + checkerDown.module());
+    }
+
+    /**
+     * A start script that has reported its failure has left the clients without the application.
+     */
+    public static List<Problem> withFailedStart(List<Problem> open, Problem failure, Mode mode) {
+        var all = new ArrayList<>(open);
+        all.removeIf(each -> each.id().equals(failure.id()));
+        all.add(outage(failure.with("advice", Text.empty()), mode));
+        return all;
     }
 
     /** In a farm, other nodes may still run the application. */

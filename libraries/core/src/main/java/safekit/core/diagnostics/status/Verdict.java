@@ -1,6 +1,7 @@
 package safekit.core.diagnostics.status;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.ProblemCode.Trait;
 import safekit.core.diagnostics.problem.Severity;
+import safekit.core.diagnostics.problem.Text;
 
 /**
  * Whether everything is all right, and if not, why. {@link StatusEvaluator} derives it from the
@@ -144,6 +146,31 @@ public record Verdict(
                         .map(each -> each.seenSince(since.getOrDefault(each.id(), nowSeconds)))
                         .toList();
         return new Verdict(self, members, modules, dated);
+    }
+
+    /**
+     * Adds a warning if all seems well only by the last reports of these nodes, which do not answer
+     * now. A node that has just lost its power is missed only seconds later.
+     */
+    public Verdict unconfirmedBy(List<String> lost, long nowSeconds) {
+        if (severity() != Severity.NOTICE) {
+            return this;
+        }
+        var all = new ArrayList<>(problems);
+        for (Member member : members) {
+            if (lost.contains(member.node())
+                    && modules.stream().anyMatch(line -> member.has(line.module()))) {
+                all.addFirst(
+                        ProblemCode.NODE_UNREACHABLE
+                                .on(member.node())
+                                .with(
+                                        "detail",
+                                        Text.phrase("detail", Text.phrase("node.unconfirmed")))
+                                .fixedOnNodeBy("safekit status")
+                                .seenSince(nowSeconds));
+            }
+        }
+        return new Verdict(self, members, modules, all);
     }
 
     /** The root cause, if this problem is the consequence of another. */

@@ -329,6 +329,14 @@ public final class Recovery {
                 && health.answersClients();
     }
 
+    /** Whether the start script has reported a failure, and no later start has succeeded. */
+    public boolean hasFailedStart(Family family) {
+        return failedStart == family
+                || incidents().stream()
+                        .anyMatch(each ->
+                                each.subject().equals(family.start()) && each.affectsClients());
+    }
+
     /** Whether restarts have not brought a server up, which explains its failing checkers. */
     public boolean serverKeepsFailing(Situation at) {
         return incidents().stream()

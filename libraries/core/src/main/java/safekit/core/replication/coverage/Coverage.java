@@ -66,8 +66,10 @@ public record Coverage(String module, List<String> covered, Predicate<String> is
     }
 
     public static Fix declareLocal(String module, String path) {
-        String attribute = path.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
-        return Fix.run("safekit -H '*' -E " + module).when("when.declaredLocal", attribute);
+        return Fix.run(
+                        "safekit module declare-local %s -m %s"
+                                .formatted(CommandText.shellWord(path), module))
+                .when("when.declaredLocal");
     }
 
     static String shellWords(List<String> paths) {

@@ -74,6 +74,7 @@ class ManualTest {
               <flow name=""><server addr="10.0.0.1"/></flow>
               <replicated dir="/d"><tocheck path="f"/><notreplicated/></replicated>
               <local path="/l"/>
+              <unencrypted node="n"/>
             </rfs>
             <user><var name="V" value="1"/></user>
             <vhost><virtualhostname name="h" envfile="f"/></vhost>

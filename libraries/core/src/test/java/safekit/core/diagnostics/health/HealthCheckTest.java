@@ -306,6 +306,38 @@ class HealthCheckTest {
     }
 
     @Test
+    void a_port_of_the_application_that_only_one_firewall_blocks_is_an_error() {
+        Fact open = new Fact.ClosedPorts("tcp", "", "");
+        Fact closed = new Fact.ClosedPorts("tcp", "1-21,23-65535", "ufw allow {}/tcp");
+        NodeFacts listening =
+                primary(
+                        loaded("postgresql"),
+                        new Fact.Listener("postgresql.service", "tcp", 5432),
+                        new Fact.Listener("grafana.service", "tcp", 3000));
+        NodeFacts standby = secondary(loaded("postgresql"));
+        assertThat(findings(listening.with(List.of(open)), standby.with(List.of(closed))))
+                .containsExactly(
+                        "ERROR The firewall of node2 blocks the application's port 5432/tcp, and that of node1 does not",
+                        "node2$ ufw allow 5432/tcp");
+        assertThat(findings(listening.with(List.of(closed)), standby.with(List.of(open))))
+                .contains("node1$ ufw allow 5432/tcp");
+        assertThat(findings(listening.with(List.of(closed)), standby.with(List.of(closed))))
+                .isEmpty();
+        assertThat(findings(listening.with(List.of(closed)), standby))
+                .as("an earlier release")
+                .isEmpty();
+    }
+
+    @Test
+    void a_node_that_cannot_take_the_scheduled_backups_is_an_error() {
+        assertThat(
+                        findings(
+                                primary(),
+                                secondary(new Fact.Risk(ProblemCode.BACKUP_NEEDS_RESTIC.here()))))
+                .containsExactly("ERROR restic is not installed on node2");
+    }
+
+    @Test
     void every_kind_of_fact_survives_the_codec_and_unknown_lines_are_skipped() {
 
         List<Fact> facts =
@@ -323,6 +355,9 @@ class HealthCheckTest {
                                 installed("p", "1"),
                                 new Fact.BrokenPackage("p", "unpacked"),
                                 new Fact.LeftBehind("/srv/a b", 7, true),
+                                new Fact.Disk("/srv", true),
+                                new Fact.Listener("", "tcp", 80),
+                                new Fact.ClosedPorts("udp", "1-52", "ufw allow {}/udp"),
                                 new Fact.ConfigFile("s", "/etc/s", "00"),
                                 new Fact.Link("lan", "eth0", 1500),
                                 new Fact.Port("node2", "::1", 4800, ""),

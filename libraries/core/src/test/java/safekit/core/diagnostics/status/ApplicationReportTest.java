@@ -96,15 +96,15 @@ class ApplicationReportTest {
         List<Problem> found =
                 problems(
                         "unreplicated|/home|web|shared\nunreplicated|/home/app/data|db|\nunreplicated|/srv/link/a.conf|db|unsafe");
-        String edit = "safekit -H '*' -E am";
+        String local = "safekit module declare-local %s -m am";
         assertThat(found)
                 .extracting(ApplicationReportTest::commands)
                 .containsExactly(
-                        List.of(edit),
+                        List.of(local.formatted("/home")),
                         List.of(
                                 "safekit module add-directory /home/app/data -m am --source node1",
-                                edit),
-                        List.of(edit));
+                                local.formatted("/home/app/data")),
+                        List.of(local.formatted("/srv/link/a.conf")));
         assertThat(found.getFirst().cause()).contains("subdirectory");
     }
 

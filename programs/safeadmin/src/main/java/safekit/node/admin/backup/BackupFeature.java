@@ -19,6 +19,8 @@ import safekit.api.backup.BackupList;
 import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.CompareOperations;
 import safekit.core.base.BucketUrl;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.diagnostics.health.Fact;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
 import safekit.core.replication.backup.RepositoryState;
@@ -33,6 +35,7 @@ import safekit.node.admin.restore.PromotedCopies;
 import safekit.node.admin.restore.Restore;
 import safekit.node.bucket.Bucket;
 import safekit.node.bucket.BucketAccess;
+import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
 
 /** Registers the backup commands, and handles those about the settings. */
@@ -80,6 +83,15 @@ public final class BackupFeature implements Feature {
     public void start() {
         board.addSource("the backups", scheduled);
         board.addSource("the backup jobs", new SkippingJobs(mirrors.context().modules()));
+    }
+
+    /** For the health check. */
+    public List<Fact> risks(ModuleHome module, ModuleConfig config) throws IOException {
+        return config.directories().isEmpty()
+                        || !store.modules().contains(module.name())
+                        || store.find(module.name()) == null
+                ? List.of()
+                : Restic.missing(module.name()).stream().<Fact>map(Fact.Risk::new).toList();
     }
 
     private synchronized void set(Call call) throws IOException, CommandFailed {

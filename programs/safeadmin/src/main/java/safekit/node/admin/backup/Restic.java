@@ -21,6 +21,8 @@ import safekit.api.Problem.Code;
 import safekit.api.backup.BackupList;
 import safekit.core.base.BucketUrl;
 import safekit.core.config.module.replication.Image;
+import safekit.core.diagnostics.problem.Problem;
+import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.replication.backup.BackupOrder;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
@@ -28,6 +30,7 @@ import safekit.core.replication.backup.DataSize;
 import safekit.core.replication.backup.FileSelection;
 import safekit.linux.file.FileTree;
 import safekit.linux.process.Program;
+import safekit.node.admin.coverage.Packages;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.admin.restore.Programs;
 import safekit.node.admin.restore.SingleFiles;
@@ -73,8 +76,7 @@ final class Restic {
             BackupProgress progress,
             Reporter reporter)
             throws IOException, CommandFailed {
-        if (Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
-                .noneMatch(each -> Files.isExecutable(Path.of(each, "restic")))) {
+        if (!isInstalled()) {
             throw new CommandFailed(Code.UNSUPPORTED, "restic is not installed")
                     .advise("install the package restic on both nodes");
         }
@@ -110,6 +112,22 @@ final class Restic {
                                 "SAFEVAR",
                                 module.home().var().toString()),
                         reporter);
+    }
+
+    static boolean isInstalled() {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
+                .anyMatch(each -> Files.isExecutable(Path.of(each, "restic")));
+    }
+
+    /** The problem of a node that may have to back this module up. */
+    static Optional<Problem> missing(String module) {
+        return isInstalled()
+                ? Optional.empty()
+                : Optional.of(
+                        ProblemCode.BACKUP_NEEDS_RESTIC
+                                .here()
+                                .in(module)
+                                .fixedOnNodeBy(Packages.installer() + " install -y restic"));
     }
 
     /** Checks the password, or creates the repository. Returns whether it is new. */

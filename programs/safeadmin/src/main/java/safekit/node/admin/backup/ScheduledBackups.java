@@ -72,6 +72,9 @@ final class ScheduledBackups implements ProblemBoard.Source {
             ModuleHome site = promoted.siteOf(module);
             DisplayState state = mirrors.state(site == null ? module : site.name());
             ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
+            if (site != null || mirrors.context().modules().isConfigured(module)) {
+                Restic.missing(module).ifPresent(problems::add);
+            }
             if (state.state().serves()) {
                 problems.addAll(
                         progress.problems(

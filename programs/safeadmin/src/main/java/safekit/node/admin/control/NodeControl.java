@@ -104,6 +104,13 @@ public record NodeControl(DaemonContext context, Call call) {
         }
     }
 
+    /** Fails unless the application passes its checks on each node that runs it. */
+    public void requireServing() throws IOException, CommandFailed {
+        for (String node : situation().where(each -> each.state().state().serves())) {
+            execute(node, ControlOperations.SERVING.forModule(call.module()));
+        }
+    }
+
     /** Waits for the end of the stop for this many seconds; 0 means no limit. */
     public void stop(String node, int seconds) throws CommandFailed {
         run(node, ControlOperations.STOP.arguments(), "is stopping");

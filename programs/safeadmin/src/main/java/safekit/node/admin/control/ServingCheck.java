@@ -183,6 +183,7 @@ public record ServingCheck(DaemonContext context, String module) {
     }
 
     private CommandFailed failed(String cause) {
+        context.settings().publisher().askNow(module); // For the status on the other nodes.
         return new CommandFailed(
                         Code.FAILED,
                         "the application of %s does not serve its clients".formatted(module))

@@ -139,6 +139,7 @@ public final class ComparisonMonitor {
         StandbyDifferences reported = StandbyDifferences.of(watch.differing, excluded);
         excluded.addAll(reported.directories().keySet());
         excluded.addAll(reported.files());
+        excluded.addAll(new UndecidedFile(context.home().module(module)).read().paths());
         excluded.addAll(localPaths(module, config, peer));
         List<Fact.LeftBehind> all = new NodeFiles().leftBehind(standby, peer, excluded).places();
         watch.leftBehind = List.copyOf(all.subList(0, Math.min(all.size(), MAX_REMEMBERED)));

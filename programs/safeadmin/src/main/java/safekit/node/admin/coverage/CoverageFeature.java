@@ -7,7 +7,10 @@ import safekit.node.problem.ProblemBoard;
 
 /** Looks for data and files that the standby lacks. */
 public record CoverageFeature(
-        DaemonContext context, ProblemBoard board, ComparisonMonitor comparisons)
+        DaemonContext context,
+        ProblemBoard board,
+        ComparisonMonitor comparisons,
+        UndecidedMonitor undecided)
         implements Feature {
     @Override
     public void register(Handlers handlers) {
@@ -17,6 +20,7 @@ public record CoverageFeature(
     @Override
     public void start() {
         board.addSource(CoverageMonitor.SUBJECT, new CoverageMonitor(context, comparisons));
+        board.addSource(UndecidedMonitor.SUBJECT, undecided);
         comparisons.start();
     }
 }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import safekit.core.config.module.replication.Paths;
 import safekit.core.diagnostics.health.Fact;
 import safekit.core.replication.coverage.DataFiles;
+import safekit.core.replication.coverage.UndecidedPaths;
 import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.mount.Mount;
@@ -41,8 +42,20 @@ public record NodeFiles(MountTable mounts) {
      * it. Only the administrator can tell whether it does.
      *
      * @param places the largest first
+     * @param examples a differing file of each place
      */
-    public record LeftBehind(List<Fact.LeftBehind> places, int unexamined) {}
+    public record LeftBehind(
+            List<Fact.LeftBehind> places, Map<String, String> examples, int unexamined) {
+        public UndecidedPaths undecided() {
+            return new UndecidedPaths(
+                    places.stream()
+                            .map(Fact.LeftBehind::path)
+                            .map(each ->
+                                    new UndecidedPaths.Place(
+                                            each, examples.getOrDefault(each, each)))
+                            .toList());
+        }
+    }
 
     public NodeFiles() throws IOException {
         this(MountTable.read());
@@ -131,8 +144,16 @@ public record NodeFiles(MountTable mounts) {
      */
     public LeftBehind leftBehind(StandbyFiles standby, String peer, List<String> excluded)
             throws IOException {
+        return leftBehind(standby, peer, excluded, List.of("/"));
+    }
+
+    /** The same for the places inside these trees. */
+    LeftBehind leftBehind(
+            StandbyFiles standby, String peer, List<String> excluded, List<String> trees)
+            throws IOException {
         Map<String, Set<String>> layout = Packages.layout();
         var places = new ArrayDeque<>(places(excluded));
+        places.removeIf(each -> !Paths.isInAny(each, trees));
         // Below /var and /opt, a package's directory can hold data too.
         places.removeIf(each -> layout.containsKey(each) && !each.matches("/(var|opt|srv)/.*"));
         var bySample = new HashMap<String, Fact.LeftBehind>();
@@ -148,14 +169,17 @@ public record NodeFiles(MountTable mounts) {
                     .limit(SAMPLES)
                     .forEach(each -> bySample.put(each.getKey(), found));
         }
-        return new LeftBehind(
-                standby.differingIfKnown(peer, List.copyOf(bySample.keySet())).stream()
-                        .flatMap(List::stream)
-                        .map(each -> Objects.requireNonNull(bySample.get(each)))
-                        .distinct()
-                        .sorted(Comparator.comparingLong(Fact.LeftBehind::bytes).reversed())
-                        .toList(),
-                places.size());
+        var differing = new ArrayList<Fact.LeftBehind>();
+        var examples = new HashMap<String, String>();
+        for (String sample :
+                standby.differingIfKnown(peer, List.copyOf(bySample.keySet())).orElse(List.of())) {
+            Fact.LeftBehind place = Objects.requireNonNull(bySample.get(sample));
+            if (examples.putIfAbsent(place.path(), sample) == null) {
+                differing.add(place);
+            }
+        }
+        differing.sort(Comparator.comparingLong(Fact.LeftBehind::bytes).reversed());
+        return new LeftBehind(differing, examples, places.size());
     }
 
     /** The paths on local disks that a command or a script names. */

@@ -20,6 +20,7 @@ import safekit.core.config.module.network.HeartbeatConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.health.Fact;
 import safekit.core.diagnostics.health.Fact.Topic;
+import safekit.core.diagnostics.health.FirewallChecks;
 import safekit.core.diagnostics.health.SetupChecks;
 import safekit.core.diagnostics.notification.Spool;
 import safekit.core.diagnostics.status.Condition;
@@ -118,6 +119,12 @@ public final class LocalFacts {
         topics.put(Topic.OWNERS, () -> eachDirectory(config, OwnerSample::of));
         topics.put(Topic.SERVICES, () -> services.units(new Handover(module).isPending()));
         topics.put(Topic.PACKAGES, () -> packages(config, services, full));
+        if (FirewallChecks.appliesTo(config)) {
+            boolean isActive = state.filter(now -> now.state().state().serves()).isPresent();
+            topics.put(
+                    Topic.FIREWALL,
+                    () -> FirewallFacts.of(applied, module.name(), config, isActive));
+        }
         if (full && SelinuxFacts.areAvailable()) {
             topics.put(Topic.SELINUX, () -> SelinuxFacts.of(applied, module, config));
         }

@@ -52,6 +52,7 @@ public record ModuleProbe(ModuleCalls calls, ModuleConditions conditions, Module
                         ProblemCode.IMAGE_EXCEEDS_VOLUME,
                         ProblemCode.DATA_NOT_REPLICATED,
                         ProblemCode.STANDBY_DIFFERS,
+                        ProblemCode.FILES_STAY_BEHIND,
                         ProblemCode.FILE_NOT_SYNCED,
                         ProblemCode.STANDBY_LACKS_PACKAGES);
         return problems(module).filter(each -> codes.contains(each.code())).toList();

@@ -39,6 +39,7 @@ import safekit.node.admin.cluster.ClusterFeature;
 import safekit.node.admin.config.archive.Installation;
 import safekit.node.admin.config.archive.Template;
 import safekit.node.admin.config.delivery.ModuleDelivery;
+import safekit.node.admin.coverage.UndecidedFile;
 import safekit.node.admin.imports.ImportFeature;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeSession;
@@ -162,6 +163,7 @@ public record FirstModule(
             errors = install(own, answers, cluster, call);
         }
         String module = answers.text("module");
+        new UndecidedFile(context.home().module(module)).write(plan.undecided());
         advise(module, answers.template().imports(), call);
         var monitoring = new MonitoringQuestions(answers);
         if (monitoring.wantsDrill() && !inDialog) {
@@ -229,7 +231,8 @@ public record FirstModule(
                     && !answers.preparation().services().isEmpty()) {
                 for (String node : answers.nodes(cluster)) {
                     if (!node.equals(cluster.ownNode())) {
-                        InitPlan.leftBehind(context, answers, node, List.of()).forEach(call::step);
+                        var behind = InitPlan.leftBehind(context, answers, node, List.of());
+                        InitPlan.describe(behind, answers, node).forEach(call::step);
                     }
                 }
             }
@@ -487,7 +490,9 @@ public record FirstModule(
     private static String filled(
             InitAnswers answers, Cluster cluster, List<String> nodes, Call call)
             throws CommandFailed {
-        String text = answers.filled();
+        String text =
+                answers.unencrypted().stream()
+                        .reduce(answers.filled(), ConfigEdits::withUnencrypted);
         return answers.mirror() ? HeartbeatLans.fill(text, cluster, nodes, call) : text;
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Done;
@@ -242,6 +243,13 @@ public record InitAnswers(
 
     List<String> directories() {
         return TypedAnswers.directories(template.values().value(TemplateParameter.DIRECTORY));
+    }
+
+    /** The nodes that may store unencrypted copies. */
+    List<String> unencrypted() {
+        return Stream.of(text(InitOperations.UNENCRYPTED.key()).split("[,\\s]+", -1))
+                .filter(each -> !each.isEmpty())
+                .toList();
     }
 
     /** A script that names its directories gets nothing that it did not ask for. */

@@ -18,12 +18,15 @@ import safekit.api.init.InitVerdict;
 import safekit.api.init.NodeData;
 import safekit.api.init.Question;
 import safekit.core.diagnostics.problem.Language;
+import safekit.core.replication.coverage.UndecidedPaths;
 import safekit.linux.concurrent.PeriodicTask;
 import safekit.node.admin.arbiter.ArbiterChange;
 import safekit.node.admin.cluster.ClusterFeature;
 import safekit.node.admin.config.change.Change;
 import safekit.node.admin.config.change.ChangeHandlers;
 import safekit.node.admin.control.Handover;
+import safekit.node.admin.coverage.UndecidedFile;
+import safekit.node.admin.coverage.UndecidedMonitor;
 import safekit.node.admin.imports.ImportFeature;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
@@ -36,7 +39,11 @@ import safekit.node.home.ModuleHome;
 import safekit.node.local.CollectedReports;
 
 /** Creates a module from a template, and checks on this node the answers given on any node. */
-public record InitFeature(DaemonContext context, FirstModule creation, ChangeHandlers changes)
+public record InitFeature(
+        DaemonContext context,
+        FirstModule creation,
+        ChangeHandlers changes,
+        UndecidedMonitor undecided)
         implements Feature {
     private static final System.Logger LOG = System.getLogger(InitFeature.class.getName());
     private static final Duration HANDOVER_POLL = Duration.ofSeconds(5);
@@ -47,8 +54,9 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
             ClusterFeature topology,
             ArbiterChange arbiters,
             ChangeHandlers changes,
-            ImportFeature imports) {
-        this(context, new FirstModule(context, topology, arbiters, imports), changes);
+            ImportFeature imports,
+            UndecidedMonitor undecided) {
+        this(context, new FirstModule(context, topology, arbiters, imports), changes, undecided);
     }
 
     @Override
@@ -64,6 +72,7 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
         handlers.addAction(InitOperations.CHECK_IDS, new EqualIds(context.home())::check);
         handlers.addAction(InitOperations.SET_IDS, new EqualIds(context.home())::apply);
         handlers.addAction(InitOperations.DEFER_HANDOVER, this::deferHandover);
+        new DeclarationHandlers(context, changes, undecided).register(handlers);
         handlers.add(ChangeOperations.ADD_SERVICE, this::addService);
         handlers.add(
                 ChangeOperations.REMOVE_SERVICE,
@@ -103,10 +112,14 @@ public record InitFeature(DaemonContext context, FirstModule creation, ChangeHan
     private void deferHandover(Call call) throws IOException, CommandFailed {
         String name = Modules.valid(call.get(InitOperations.MODULE));
         var handover = new Handover(context.home().module(name));
+        var file = new UndecidedFile(context.home().module(name));
         if (call.has(InitOperations.UNDO)) {
+            file.delete();
             handover.cancel();
         } else {
             handover.defer();
+            // Only the node that runs init has files that the application may miss.
+            file.write(UndecidedPaths.NONE);
         }
     }
 

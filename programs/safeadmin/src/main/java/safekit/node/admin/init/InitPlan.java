@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Done;
@@ -20,10 +23,14 @@ import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.diagnostics.health.EncryptionChecks;
 import safekit.core.diagnostics.health.IdCorrections;
+import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.Text;
+import safekit.core.replication.coverage.UndecidedPaths;
 import safekit.node.admin.coverage.NodeFiles;
 import safekit.node.admin.coverage.StandbyFiles;
+import safekit.node.admin.encryption.EncryptionComparison;
 import safekit.node.admin.health.IdComparison;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
@@ -51,6 +58,8 @@ final class InitPlan {
     /** The services that may be restarted for that. */
     private List<String> restartable = List.of();
 
+    private UndecidedPaths undecided = UndecidedPaths.NONE;
+
     private InitPlan(DaemonContext context, InitAnswers answers, Call call) {
         this.context = context;
         this.answers = answers;
@@ -72,6 +81,7 @@ final class InitPlan {
             plan.objections.putIfAbsent(InitAnswers.IMAGE, lacking.sentence());
         }
         plan.checkTemplate();
+        plan.compareEncryption();
         return plan;
     }
 
@@ -104,6 +114,7 @@ final class InitPlan {
             throws IOException, CommandFailed {
         var plan = new InitPlan(context, answers, call);
         plan.checkTemplate();
+        plan.compareEncryption();
         plan.examine(true);
         return plan;
     }
@@ -141,7 +152,8 @@ final class InitPlan {
         }
     }
 
-    private void compareWith(String peer, boolean confirmed) throws IOException, CommandFailed {
+    /** With the answers that name the directories and services; null if it has errors. */
+    private @Nullable ModuleConfig config() {
         String xml =
                 FilledTemplate.has(answers.xml(), "DIRECTORY")
                         ? FilledTemplate.withDirectories(answers.xml(), answers.directories())
@@ -150,7 +162,41 @@ final class InitPlan {
                 answers.template()
                         .values()
                         .fill(FilledTemplate.with(xml, "SERVICES", answers.services()));
-        ModuleConfig config = ModuleReader.read("", xml, Map.of()).value();
+        return ModuleReader.read("", xml, Map.of()).value();
+    }
+
+    private void compareEncryption() throws IOException, CommandFailed {
+        ModuleConfig config =
+                objections.isEmpty() && !answers.needsCluster() && answers.replicates()
+                        ? config()
+                        : null;
+        if (config == null) {
+            return;
+        }
+        var checks =
+                new EncryptionChecks(
+                        answers.text("module"),
+                        config.directories().stream().map(ReplicatedDirectory::directory).toList(),
+                        answers.unencrypted());
+        List<Problem> weaker =
+                new EncryptionComparison(context, checks)
+                        .compare(answers.nodes(context.cluster().required()));
+        if (!weaker.isEmpty()) {
+            var nodes = new TreeSet<>(answers.unencrypted());
+            weaker.forEach(each -> nodes.add(each.node()));
+            objections.put(
+                    InitOperations.UNENCRYPTED.key(),
+                    "%s To accept unencrypted copies instead, run init with --unencrypted %s"
+                            .formatted(
+                                    weaker.stream()
+                                            .map(Problem::cause)
+                                            .collect(Collectors.joining(" ")),
+                                    String.join(",", nodes)));
+        }
+    }
+
+    private void compareWith(String peer, boolean confirmed) throws IOException, CommandFailed {
+        ModuleConfig config = config();
         if (config == null || config.directories().isEmpty()) {
             return; // Its delivery names the errors.
         }
@@ -176,18 +222,23 @@ final class InitPlan {
                     answers.prepares() && source.hasAllAnswers() && !source.isDoubtful());
         }
         if (!answers.preparation().services().isEmpty()) {
-            lines.addAll(leftBehind(context, answers, peer, directories));
+            var behind = leftBehind(context, answers, peer, directories);
+            undecided = behind.undecided();
+            lines.addAll(describe(behind, answers, peer));
         }
     }
 
-    /** The lines about what differs on the peer, apart from these directories. */
-    static List<String> leftBehind(
+    /** What differs on the peer, apart from these directories. */
+    static NodeFiles.LeftBehind leftBehind(
             DaemonContext context, InitAnswers answers, String peer, List<String> directories)
             throws IOException {
         var excluded = new ArrayList<>(StandbyFiles.covered(context));
         excluded.addAll(directories);
         excluded.addAll(answers.preparation().files());
-        var behind = new NodeFiles().leftBehind(new StandbyFiles(context), peer, excluded);
+        return new NodeFiles().leftBehind(new StandbyFiles(context), peer, excluded);
+    }
+
+    static List<String> describe(NodeFiles.LeftBehind behind, InitAnswers answers, String peer) {
         var texts = new ArrayList<Text>();
         if (!behind.places().isEmpty()) {
             texts.add(phrase("init.behind", peer));
@@ -266,6 +317,10 @@ final class InitPlan {
 
     List<String> lines() {
         return List.copyOf(lines);
+    }
+
+    UndecidedPaths undecided() {
+        return undecided;
     }
 
     InitVerdict verdict() {

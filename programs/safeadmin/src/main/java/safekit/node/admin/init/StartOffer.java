@@ -3,6 +3,7 @@ package safekit.node.admin.init;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.ControlOperations;
@@ -13,6 +14,9 @@ import safekit.api.drill.DrillReport;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.Question;
 import safekit.core.config.init.TypedAnswers;
+import safekit.core.diagnostics.problem.Problem;
+import safekit.node.admin.control.NodeControl;
+import safekit.node.admin.coverage.UndecidedFile;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
@@ -80,6 +84,7 @@ public final class StartOffer {
         }
         try {
             var _ = handlers.invoke(start, call);
+            new NodeControl(context, call).requireServing();
         } catch (CommandFailed failed) {
             call.warn(
                     "The module %s was created, but did not start on all nodes. Fix the error below, then run: %s"
@@ -110,7 +115,20 @@ public final class StartOffer {
                                             .with(DrillOperations.ISOLATED, true),
                                     call);
             DrillReport.Failure failure = report.failure();
-            if (failure == null) {
+            Optional<Problem> undecided =
+                    new UndecidedFile(context.home().module(module))
+                            .read()
+                            .problem(module, context.cluster().required().ownNode());
+            if (failure == null && undecided.isPresent()) {
+                call.warnWithLabel(
+                        "the application starts on %s, but do not rely on a failover yet: %s. %s Replicate them or declare them local, as this shows: safekit status -m %s"
+                                .formatted(
+                                        report.secondary(),
+                                        undecided.get().what(),
+                                        undecided.get().cause(),
+                                        module));
+                report.notes().forEach(call::step);
+            } else if (failure == null) {
                 call.step(
                         "Proven: the application starts on %s with the replicated data. Probes: %s."
                                 .formatted(report.secondary(), report.probe()));

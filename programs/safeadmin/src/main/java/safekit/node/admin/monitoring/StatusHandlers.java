@@ -203,8 +203,15 @@ public final class StatusHandlers {
         if (report.severity() != Severity.NOTICE || others.isEmpty()) {
             return report;
         }
-        checked.putAll(current.ask(others));
-        return limited(report(applied, checked), module);
+        CurrentMembers.Answers answers = current.ask(others);
+        checked.putAll(answers.members());
+        if (answers.lost().isEmpty()) {
+            return limited(report(applied, checked), module);
+        }
+        // This node may have noticed the loss while it waited for the answer.
+        checked.put(applied.ownNode(), local.asMember(applied.ownNode()));
+        return limited(report(applied, checked), module)
+                .unconfirmedBy(answers.lost(), Dates.now().getEpochSecond());
     }
 
     /**

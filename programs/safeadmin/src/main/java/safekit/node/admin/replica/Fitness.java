@@ -32,6 +32,7 @@ import safekit.core.replication.replica.ReplicaPlan;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.coverage.Packages;
+import safekit.node.admin.encryption.EncryptionComparison;
 import safekit.node.admin.health.ApplicationPackages;
 import safekit.node.admin.health.IdComparison;
 import safekit.node.admin.platform.link.NodeClient;
@@ -96,6 +97,8 @@ final class Fitness {
             }
             packages(plan, config).ifPresent(problems::add);
         }
+        problems.addAll(
+                new EncryptionComparison(nodes.context(), plan.module(), config).sendingTo(plan));
         results.put(
                 plan.module(),
                 new Result(

@@ -31,6 +31,7 @@ import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.mount.MountOptions;
 import safekit.node.admin.data.ResyncHandlers;
+import safekit.node.admin.encryption.EncryptionComparison;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.Requirements;
@@ -283,6 +284,10 @@ final class PairKeeper {
         if (!unmet.isEmpty()) {
             throw new CommandFailed(Code.CONFLICT, nodes.own() + " cannot receive the data")
                     .because(unmet);
+        }
+        if (Files.notExists(module.generationSlots())) { // A new server has never had the data.
+            var comparison = new EncryptionComparison(context, name, ActiveConfig.read(module));
+            EncryptionComparison.refuse(comparison.receivingFrom(promotion.plan().node()));
         }
         restore.requireUnused(name);
         // Without common ids, such a peer cannot overwrite this data after a split brain.

@@ -34,6 +34,7 @@ import safekit.linux.file.FileTree;
 import safekit.linux.file.VolumeSpace;
 import safekit.linux.process.Program;
 import safekit.linux.sys.Accounts;
+import safekit.node.admin.encryption.EncryptionComparison;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
@@ -89,6 +90,9 @@ record SetupHandlers(
         ReplicaPlan wanted = planned(before, module, call);
         check(wanted, module, config);
         if (before == null) {
+            EncryptionComparison.refuse(
+                    new EncryptionComparison(nodes.context(), module.name(), config)
+                            .sendingTo(wanted));
             requireUpgradedPair(module, call);
         }
         new SiteModule(nodes, wanted)

@@ -24,6 +24,7 @@ import safekit.core.diagnostics.status.Condition;
 import safekit.linux.file.PinnedPath;
 import safekit.linux.process.OpenPaths;
 import safekit.linux.process.ProcessEntry;
+import safekit.node.admin.control.ServingCheck;
 import safekit.node.admin.data.ResyncHandlers;
 import safekit.node.admin.platform.module.OptionalFiles;
 import safekit.node.admin.platform.module.Requirements;
@@ -243,6 +244,7 @@ public final class Restore {
         }
         try {
             onReachableNodes(ControlOperations.MODULE_START, ModuleState.ALONE, call);
+            new ServingCheck(mirrors.context(), module).await(call);
         } finally {
             marks.started(module); // Status explains a start that has failed.
         }

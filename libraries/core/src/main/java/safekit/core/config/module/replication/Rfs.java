@@ -18,14 +18,15 @@ import safekit.core.config.xml.Source;
 /**
  * {@code <rfs>}: the replicated directories and how they are replicated. If {@code flow} is null,
  * replication uses the network of the heartbeat {@code flow} or of the first one. SafeKit 8 does
- * not have {@code <local>}, {@code commit}, {@code writeback}, {@code verify_days}, {@code
- * stalltimeout} and {@code compression}. ACLs are replicated whatever {@code acl} is; earlier
- * releases obeyed it.
+ * not have {@code <local>}, {@code <unencrypted>}, {@code commit}, {@code writeback}, {@code
+ * verify_days}, {@code stalltimeout} and {@code compression}. ACLs are replicated whatever {@code
+ * acl} is; earlier releases obeyed it.
  */
 public record Rfs(
         @Child(name = "flow", live = true) @Nullable LanReference flow,
         @Child(name = "replicated") List<ReplicatedDirectory> directories,
         @Child(name = "local", attribute = "path", live = true) List<String> localPaths,
+        @Child(name = "unencrypted", attribute = "node", live = true) List<String> unencryptedNodes,
         @Setting(
                         name = "mountoversuffix",
                         byDefault = "_For_SafeKit_Replication",

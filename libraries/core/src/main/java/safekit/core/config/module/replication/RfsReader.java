@@ -28,6 +28,7 @@ public final class RfsReader {
                                 each ->
                                         DirectoryReader.absolute(
                                                 each, "path", each.required("path")))
+                        .child("unencrypted", each -> each.required("node"))
                         .parse("namespacepolicy", text -> namespacePolicy(reader, text))
                         .parse("syncat", text -> syncAt(reader, text));
         Rfs rfs = settings.read();

@@ -87,6 +87,8 @@ public final class ChangeHandlers {
                         ChangeOperations.SET_VIP,
                         ChangeOperations.UPDATE,
                         ChangeOperations.SET_MACRO,
+                        ChangeOperations.DECLARE_LOCAL,
+                        ChangeOperations.ALLOW_UNENCRYPTED,
                         ChangeOperations.ADD_SERVICE,
                         ChangeOperations.REMOVE_SERVICE,
                         ChangeOperations.ADD_DIRECTORY)) {

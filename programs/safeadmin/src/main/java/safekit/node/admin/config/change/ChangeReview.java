@@ -42,9 +42,11 @@ import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.service.Mode;
 import safekit.core.config.xml.XmlBytes;
+import safekit.core.diagnostics.health.EncryptionChecks;
 import safekit.node.admin.config.delivery.ModuleDelivery;
 import safekit.node.admin.config.local.RunningModule;
 import safekit.node.admin.control.NodeControl;
+import safekit.node.admin.encryption.EncryptionComparison;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.SetupScript;
@@ -87,6 +89,11 @@ public record ChangeReview(DaemonContext context, Call call) {
         String trial = change == null ? xml : withoutNewCheckers(xml, next, change);
         List<String> paths = addedPaths(before, next);
         List<AddedDirectory> added = inspect(paths);
+        if (!paths.isEmpty()) {
+            List<String> allowed = next.replication().unencryptedNodes();
+            var checks = new EncryptionChecks(module.name(), paths, allowed);
+            EncryptionComparison.refuse(new EncryptionComparison(context, checks).compare(nodes()));
+        }
         var effects = new ArrayList<>(paths.isEmpty() ? effects(trial) : List.<Effect>of());
         boolean needsStop =
                 paths.isEmpty()
