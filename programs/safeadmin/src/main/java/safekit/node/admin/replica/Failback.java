@@ -6,6 +6,8 @@ import java.util.Objects;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ReplicaOperations;
+import safekit.core.diagnostics.problem.Impact;
+import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.ha.site.Move;
 import safekit.core.ha.site.ReplicaMove;
@@ -50,10 +52,26 @@ record Failback(Site site, ReplicaPlan plan, Call call, ReplicaMove sites, Strin
     public MoveRun begin() throws IOException, CommandFailed {
         site.keeper().preemptDrill(plan.module());
         return site.run(
-                Move.failback(sites, node),
+                Move.failback(withoutFailedStart(), node),
                 plan,
                 StoreVolume.of(plan).open().points().getFirst(),
                 call);
+    }
+
+    /**
+     * A module that retries a failed start is primary, so a repeated command would not start it.
+     */
+    private ReplicaMove withoutFailedStart() throws IOException, CommandFailed {
+        Nodes nodes = site.nodes();
+        if (!promotion().returned()
+                || nodes.member(node, Nodes.QUERY_TIMEOUT).problems().stream()
+                        .filter(each -> each.module().equals(plan.module()))
+                        .filter(each -> each.code() == ProblemCode.START_SCRIPT_FAILED)
+                        .noneMatch(each -> each.impact() == Impact.NOT_SERVING)) {
+            return sites;
+        }
+        nodes.stop(node, plan.module());
+        return new ReplicaMove(nodes.conditions(plan.module()), promotion());
     }
 
     @Override
