@@ -132,6 +132,22 @@ public final class CertificateRules {
                         Fix.run(REPLACE_OWN).when("when.clusterCa"));
     }
 
+    /**
+     * What the constraints of the cluster CA permit too much or too little. These are only notices,
+     * because all clients must import the new CA.
+     *
+     * @param hosts the names under which clients are meant to reach this node
+     */
+    public static List<Problem> ofScope(NameScope scope, List<String> hosts) {
+        if (scope.isUnlimited()) {
+            return List.of(ProblemCode.CA_UNCONSTRAINED.problem().fixedBy(REPLACE_CA));
+        }
+        return hosts.stream()
+                .filter(each -> !scope.permits(each))
+                .map(each -> ProblemCode.CA_EXCLUDES_NAME.here().about(each).fixedBy(REPLACE_CA))
+                .toList();
+    }
+
     /** The problem that the certificate files cannot be used. */
     public static Problem unusable(String cause) {
         return ProblemCode.CERTIFICATE_UNUSABLE

@@ -23,16 +23,20 @@ import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.jspecify.annotations.Nullable;
 import safekit.core.config.IpAddress;
 import safekit.core.web.CertificateFacts;
+import safekit.core.web.NameScope;
 
 /** A certificate with its EC P-256 private key: the cluster CA, or the identity of a server. */
 record CertifiedKey(X509CertificateHolder certificate, PrivateKey key) {
@@ -44,6 +48,9 @@ record CertifiedKey(X509CertificateHolder certificate, PrivateKey key) {
     /** Clients whose clocks are behind must accept a new certificate. */
     private static final Duration BACKDATING = Duration.ofDays(1);
 
+    private static final ExtendedKeyUsage SERVERS_ONLY =
+            new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth);
+
     private static final int MAX_COMMON_NAME = 64;
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -54,7 +61,7 @@ record CertifiedKey(X509CertificateHolder certificate, PrivateKey key) {
                 KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key)));
     }
 
-    static CertifiedKey newAuthority(Instant now)
+    static CertifiedKey newAuthority(NameScope scope, Instant now)
             throws IOException, GeneralSecurityException, OperatorCreationException {
         KeyPair keys = newKeys();
         // Trust stores find a CA by its name, so the CAs of two clusters must not share one.
@@ -65,42 +72,57 @@ record CertifiedKey(X509CertificateHolder certificate, PrivateKey key) {
                         .addRDN(BCStyle.CN, "SafeKit cluster CA " + id)
                         .build();
         var usage = new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign);
+        var constraints =
+                new NameConstraints(subtrees(scope.permitted()), subtrees(scope.excluded()));
         X509v3CertificateBuilder builder =
                 builder(name, name, keys, now, CA_LIFETIME)
                         .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
-                        .addExtension(Extension.keyUsage, true, usage);
+                        .addExtension(Extension.keyUsage, true, usage)
+                        .addExtension(Extension.extendedKeyUsage, false, SERVERS_ONLY)
+                        .addExtension(Extension.nameConstraints, true, constraints);
         return new CertifiedKey(sign(builder, keys.getPrivate()), keys.getPrivate());
+    }
+
+    /** An empty sequence would be invalid. */
+    private static GeneralSubtree @Nullable [] subtrees(List<String> names) {
+        return names.isEmpty()
+                ? null
+                : names.stream()
+                        .map(each -> new GeneralSubtree(generalName(each)))
+                        .toArray(GeneralSubtree[]::new);
     }
 
     /** Has this CA certify a new key for these DNS names and IP addresses. */
     CertifiedKey issue(List<String> names, Instant now)
             throws IOException, GeneralSecurityException, OperatorCreationException {
         KeyPair keys = newKeys();
-        String first = names.getFirst();
-        X500Name subject =
-                new X500NameBuilder()
-                        .addRDN(BCStyle.CN, first.length() > MAX_COMMON_NAME ? "localhost" : first)
-                        .build();
+        // Some clients compare the common name with the constraints for DNS names.
+        String commonName =
+                names.stream()
+                        .filter(each -> IpAddress.parse(each) == null)
+                        .filter(each -> each.length() <= MAX_COMMON_NAME)
+                        .findFirst()
+                        .orElse("localhost");
+        X500Name subject = new X500NameBuilder().addRDN(BCStyle.CN, commonName).build();
         var alternatives =
                 new GeneralNames(
                         names.stream().map(CertifiedKey::generalName).toArray(GeneralName[]::new));
         var usage = new KeyUsage(KeyUsage.digitalSignature);
-        var purpose = new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth);
         var caKey = certificate.getSubjectPublicKeyInfo();
         var caId = new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(caKey);
         X509v3CertificateBuilder builder =
                 builder(certificate.getSubject(), subject, keys, now, SERVER_LIFETIME)
                         .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                         .addExtension(Extension.keyUsage, true, usage)
-                        .addExtension(Extension.extendedKeyUsage, false, purpose)
+                        .addExtension(Extension.extendedKeyUsage, false, SERVERS_ONLY)
                         .addExtension(Extension.subjectAlternativeName, false, alternatives)
                         .addExtension(Extension.authorityKeyIdentifier, false, caId);
         return new CertifiedKey(sign(builder, key), keys.getPrivate());
     }
 
     private static GeneralName generalName(String name) {
-        return new GeneralName(
-                IpAddress.parse(name) == null ? GeneralName.dNSName : GeneralName.iPAddress, name);
+        boolean isName = IpAddress.parse(name.replaceFirst("/.*", "")) == null;
+        return new GeneralName(isName ? GeneralName.dNSName : GeneralName.iPAddress, name);
     }
 
     private static X509v3CertificateBuilder builder(

@@ -9,14 +9,16 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Properties;
 import org.bouncycastle.operator.OperatorCreationException;
+import safekit.core.web.NameScope;
 
 /**
  * Issues one server certificate. The request on standard input and the answer on standard output
  * are Java properties, with certificates and PKCS #8 keys in Base64:
  *
  * <ul>
- *   <li>request: {@code now} (ISO 8601), {@code names} (separated by commas, the first becomes the
- *       common name), and {@code ca.certificate} with {@code ca.key} unless a new CA is wanted;
+ *   <li>request: {@code now} (ISO 8601), {@code names} (separated by commas, the first DNS name
+ *       becomes the common name), and either {@code ca.certificate} with {@code ca.key}, or the
+ *       {@code scope} of a new CA;
  *   <li>answer: {@code ca.certificate}, {@code ca.key}, {@code server.certificate}, {@code
  *       server.key}.
  * </ul>
@@ -44,7 +46,8 @@ public final class Main {
                         ? CertifiedKey.decode(
                                 Base64.getDecoder().decode(required(request, "ca.certificate")),
                                 Base64.getDecoder().decode(required(request, "ca.key")))
-                        : CertifiedKey.newAuthority(now);
+                        : CertifiedKey.newAuthority(
+                                NameScope.parse(required(request, "scope")), now);
         var answer = new Properties();
         put(answer, "ca", ca);
         put(answer, "server", ca.issue(names, now));

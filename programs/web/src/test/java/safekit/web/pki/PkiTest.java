@@ -1,5 +1,6 @@
 package safekit.web.pki;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
@@ -10,15 +11,40 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import safekit.core.config.IpAddress;
+import safekit.core.config.module.address.LocalAddress;
+import safekit.core.web.NameScope;
 import safekit.core.web.Pem;
 
 /** openssl judges the certificates that the tool issues. */
 class PkiTest {
     private static final String VERIFY =
             "openssl verify -x509_strict -auth_level 3 -purpose sslserver -CAfile ca.crt %s server.crt";
+
+    private static final NameScope SCOPE =
+            NameScope.of(
+                    List.of(
+                            "localhost",
+                            "node1",
+                            "node2",
+                            "app",
+                            "ha.acme.org",
+                            "*.example.com",
+                            "10.0.0.1",
+                            "fd00::1",
+                            "::1",
+                            "203.0.113.7"),
+                    List.of(
+                            new LocalAddress(
+                                    "eth0", requireNonNull(IpAddress.parse("10.0.0.1")), 24),
+                            new LocalAddress(
+                                    "eth0", requireNonNull(IpAddress.parse("fd00::1")), 64)));
 
     private final Instant now = Instant.now();
 
@@ -27,6 +53,7 @@ class PkiTest {
     private Properties issue(String names, Properties request) throws Exception {
         request.setProperty("now", now.toString());
         request.setProperty("names", names);
+        request.setProperty("scope", SCOPE.print());
         var in = new ByteArrayOutputStream();
         request.store(in, null);
         var out = new ByteArrayOutputStream();
@@ -76,6 +103,34 @@ class PkiTest {
         assertThat(sh("openssl pkey -in server.key -pubout"))
                 .startsWith("-----BEGIN PUBLIC KEY")
                 .isEqualTo(sh("openssl x509 -in server.crt -noout -pubkey"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "app, true",
+        "ha.acme.org, true",
+        "b.example.com, true",
+        "10.0.0.126, true",
+        "fd00::7e, true",
+        "203.0.113.7, true",
+        "www.bank.test, false",
+        "bank.app, false",
+        "sso.acme.org, false",
+        "x.ha.acme.org, false",
+        "badexample.com, false",
+        "node3, false",
+        "10.0.1.1, false",
+        "203.0.113.8, false",
+        "fd00:1::1, false"
+    })
+    void clients_accept_only_the_names_of_the_cluster(String name, boolean accepted)
+            throws Exception {
+        Properties answer = issue("node1," + name, new Properties());
+        save("ca.crt", Pem.CERTIFICATE, answer.getProperty("ca.certificate"));
+        save("server.crt", Pem.CERTIFICATE, answer.getProperty("server.certificate"));
+
+        assertThat(sh(VERIFY.formatted(""))).contains(accepted ? ": OK" : "subtree violation");
+        assertThat(NameScope.parse(SCOPE.print()).permits(name)).isEqualTo(accepted);
     }
 
     @Test

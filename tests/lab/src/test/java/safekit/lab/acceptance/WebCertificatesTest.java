@@ -15,6 +15,14 @@ class WebCertificatesTest {
             "openssl verify -x509_strict -purpose sslserver -verify_hostname localhost"
                     + " -CAfile safekit/web/conf/cacert.crt safekit/web/conf/server.crt";
 
+    private static final String FOREIGN_CERTIFICATE =
+            """
+            grep -o '"MII[^"]*' var/webconf/shared.json | cut -d ' ' -f 2 | base64 -d >ca.der &&
+            openssl pkey -inform DER -in ca.der -out ca.key && cd safekit/web/conf &&
+            openssl req -x509 -nodes -subj /CN=bank.test -addext subjectAltName=DNS:bank.test \
+                -CA cacert.crt -CAkey ../../../ca.key -keyout server.key -out server.crt
+            """;
+
     private static void join(Node member, Node joining) {
         String shown = joining.safekit("cluster", "invite").orThrow().out();
         String line = shown.lines().filter(each -> each.contains("join")).findFirst().orElseThrow();
@@ -42,6 +50,7 @@ class WebCertificatesTest {
 
             join(node1, node2);
             awaitCertificate(node2, first);
+            node2.sh(VERIFY.replace("hostname localhost", "ip 10.77.0.2")).orThrow();
             assertThat(
                             node2.sh("safekit/web/bin/checkcert -t all -h localhost -i 127.0.0.1")
                                     .orThrow()
@@ -58,6 +67,7 @@ class WebCertificatesTest {
             node2.safekit("certificate", "renew", "--new-ca").orThrow();
             assertThat(ca(node2)).doesNotContain(first);
             awaitCertificate(node1, ca(node2));
+            node2.sh(VERIFY.replace("localhost", "node2")).orThrow();
 
             // Unlike openssl req, keytool can make a certificate that is near the end of its life.
             node1.sh(
@@ -100,6 +110,16 @@ openssl x509 -in own.pem -out server.crt
                     .contains("has refused the API key");
             assertThat(node.sh(remote.formatted(key, "http://localhost level")).out())
                     .contains("redirects to https://localhost:9453");
+
+            // The service presents a certificate of the CA that also has a foreign name.
+            String curl =
+                    "curl -sS -o /dev/null --cacert safekit/web/conf/cacert.crt --resolve %1$s:9453:127.0.0.1 https://%1$s:9453/";
+            node.sh(curl.formatted("node1")).orThrow();
+            node.sh(FOREIGN_CERTIFICATE).orThrow();
+            Await.until(
+                    "curl refuses it because of the constraints",
+                    OnServers.PROGRESS,
+                    () -> node.sh(curl.formatted("bank.test")).err().contains("subtree violation"));
         }
     }
 }

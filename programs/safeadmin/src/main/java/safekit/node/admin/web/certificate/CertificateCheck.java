@@ -53,7 +53,7 @@ final class CertificateCheck {
         String advice =
                 server.isFromClusterCa()
                         ? "; add it to Define ServerAlias in httpd.conf, and run "
-                                + CertificateRules.RENEW
+                                + CertificateRules.REPLACE_CA
                         : "";
         for (String host : server.missing(required)) {
             errors.add("the server certificate does not cover " + host + advice);

@@ -17,6 +17,7 @@ import safekit.api.Problem.Code;
 import safekit.api.web.WebSettings;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.web.CertificateRules;
+import safekit.core.web.NameScope;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.operation.Handlers;
@@ -185,11 +186,17 @@ public final class Certificates implements AutoCloseable {
         }
     }
 
+    private NameScope scope() {
+        return CertifiedKey.scopeOf(Objects.requireNonNullElse(shared.get(CA_ENTRY), ""));
+    }
+
     /** Returns the backups of the administrator's files. A null CA is created and shared. */
     private List<Path> issue(@Nullable CertifiedKey ca, boolean replaceOwn) throws IOException {
-        Issuer.Issued issued = issuer.issue(ca, names.withInterfaces(true), clock.instant());
+        NameScope scope = ca == null ? names.scope() : scope();
+        List<String> hosts = names.withInterfaces(true).stream().filter(scope::permits).toList();
+        Issuer.Issued issued = issuer.issue(ca, scope, hosts, clock.instant());
         if (ca == null) {
-            shared.put(CA_ENTRY, issued.ca().entry());
+            shared.put(CA_ENTRY, issued.ca().entry(scope));
         }
         List<Path> backups = active.install(issued, replaceOwn);
         failure = null;
@@ -204,7 +211,8 @@ public final class Certificates implements AutoCloseable {
             State state = active.reload();
             CertifiedKey ca = state.isOwn() ? null : authority();
             if (ca != null) {
-                List<String> hosts = interfaces ? names.withInterfaces(false) : names.configured();
+                List<String> wanted = interfaces ? names.withInterfaces(false) : names.configured();
+                List<String> hosts = wanted.stream().filter(scope()::permits).toList();
                 String reason = renewalReason(state, ca.certificate(), hosts);
                 if (reason == null) {
                     active.trust(ca.certificate());
@@ -278,6 +286,9 @@ public final class Certificates implements AutoCloseable {
             Problem dates = CertificateRules.problem(state.identity().facts(), now);
             if (dates != null) {
                 problems.add(dates);
+            }
+            if (!state.isOwn() && shared.get(CA_ENTRY) != null) {
+                problems.addAll(CertificateRules.ofScope(scope(), names.published()));
             }
         }
         return problems;

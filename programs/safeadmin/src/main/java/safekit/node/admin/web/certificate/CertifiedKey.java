@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
+import safekit.core.web.NameScope;
 import safekit.core.web.Pem;
 
 /** A certificate and its PKCS #8 private key. */
@@ -30,9 +31,15 @@ record CertifiedKey(X509Certificate certificate, Pem key) {
         return decode(parts[0], parts[1]);
     }
 
-    /** Both parts as one value, so that nodes never combine those of two CAs. */
-    String entry() {
-        return encodedCertificate() + " " + key.base64();
+    /** The name constraints in the {@link #entry} of a CA. */
+    static NameScope scopeOf(String entry) {
+        String[] parts = entry.split(" ", -1);
+        return parts.length < 3 ? NameScope.UNLIMITED : NameScope.parse(parts[2]);
+    }
+
+    /** All parts as one value, so that nodes never combine those of two CAs. */
+    String entry(NameScope scope) {
+        return encodedCertificate() + " " + key.base64() + " " + scope.print();
     }
 
     String encodedCertificate() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import safekit.core.web.NameScope;
 
 /** Creates keys and signs certificates. */
 @FunctionalInterface
@@ -13,7 +14,9 @@ interface Issuer {
 
     /**
      * @param ca null to create a new CA
+     * @param scope the name constraints of that new CA
      * @param hosts DNS names and IP addresses
      */
-    Issued issue(@Nullable CertifiedKey ca, List<String> hosts, Instant now) throws IOException;
+    Issued issue(@Nullable CertifiedKey ca, NameScope scope, List<String> hosts, Instant now)
+            throws IOException;
 }

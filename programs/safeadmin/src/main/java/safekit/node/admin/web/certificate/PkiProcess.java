@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
+import safekit.core.web.NameScope;
 import safekit.linux.process.Program;
 import safekit.node.home.Home;
 
@@ -17,12 +18,14 @@ record PkiProcess(Home home) implements Issuer {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Override
-    public Issued issue(@Nullable CertifiedKey ca, List<String> hosts, Instant now)
+    public Issued issue(@Nullable CertifiedKey ca, NameScope scope, List<String> hosts, Instant now)
             throws IOException {
         var request = new Properties();
         request.setProperty("now", now.toString());
         request.setProperty("names", String.join(",", hosts));
-        if (ca != null) {
+        if (ca == null) {
+            request.setProperty("scope", scope.print());
+        } else {
             request.setProperty("ca.certificate", ca.encodedCertificate());
             request.setProperty("ca.key", ca.key().base64());
         }

@@ -17,6 +17,7 @@ import safekit.core.config.module.address.LocalAddress;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.web.CertificateFacts;
 import safekit.core.web.InvalidLine;
+import safekit.core.web.NameScope;
 import safekit.core.web.WebConfig;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.cluster.Cluster;
@@ -60,6 +61,28 @@ record ServerNames(Home home, Supplier<@Nullable Cluster> cluster) {
         return normalized(hosts);
     }
 
+    /** The names that administrators have given this node, in cluster.xml and as aliases. */
+    List<String> published() {
+        var hosts = new ArrayList<>(inCluster());
+        String aliases = Objects.requireNonNullElse(setting("ServerAlias"), "");
+        hosts.addAll(List.of(aliases.split("[\\s,]+", -1)));
+        return normalized(hosts);
+    }
+
+    /** What a new CA must permit. The other nodes are assumed to be in this node's DNS domain. */
+    NameScope scope() throws IOException {
+        var hosts = new ArrayList<>(withInterfaces(true));
+        String domain = OwnNode.hostName().substring(OwnNode.shortName().length());
+        Cluster current = cluster.get();
+        for (Lan lan : current == null ? List.<Lan>of() : current.config().lans()) {
+            for (Node node : lan.nodes()) {
+                hosts.addAll(List.of(node.name(), node.address().host(), node.ownAddress().host()));
+                hosts.add(node.name() + domain);
+            }
+        }
+        return NameScope.of(normalized(hosts), OwnNode.localAddresses());
+    }
+
     /** The names that follow from the configuration, and so do not change in a failover. */
     List<String> configured() throws IOException {
         var hosts = new ArrayList<>(List.of(OwnNode.hostName(), OwnNode.shortName()));
@@ -67,9 +90,7 @@ record ServerNames(Home home, Supplier<@Nullable Cluster> cluster) {
         if (current != null) {
             hosts.add(current.ownNode());
         }
-        hosts.addAll(inCluster());
-        String aliases = Objects.requireNonNullElse(setting("ServerAlias"), "");
-        hosts.addAll(List.of(aliases.split("[\\s,]+", -1)));
+        hosts.addAll(published());
         var modules = new Modules(home);
         for (String module : modules.configured()) {
             ModuleConfig config = modules.readable(module);

@@ -21,6 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import safekit.api.Progress;
 import safekit.api.web.CertificateReport;
+import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.core.web.NameScope;
 import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.admin.web.account.NoPeers;
 import safekit.node.home.Home;
@@ -114,7 +116,7 @@ class CertificatesTest {
     }
 
     @Test
-    void a_certificate_is_renewed_60_days_before_it_expires_and_for_a_new_alias() throws Exception {
+    void a_certificate_is_renewed_60_days_before_it_expires() throws Exception {
         certificates.setUp(reporter);
         String first = read("server.crt");
 
@@ -125,11 +127,41 @@ class CertificatesTest {
         elapsed = Duration.ofDays(338);
         certificates.renewIfDue(false);
         assertThat(read("server.crt")).isNotEqualTo(first);
+    }
 
+    @Test
+    void a_later_alias_outside_the_constraints_is_left_out_until_there_is_a_new_ca()
+            throws Exception {
+        certificates.setUp(reporter);
         Files.writeString(
-                conf.resolve("httpd.conf"), "\ufeffDefine ServerAlias \"A.example, 10.9.9.9\"\r\n");
+                conf.resolve("httpd.conf"),
+                "\ufeffDefine ServerAlias \"A.example, 127.9.9.9\"\r\n");
+
         certificates.renewIfDue(false);
-        assertThat(certificates.certifiedNames()).contains("a.example", "10.9.9.9");
+        assertThat(certificates.certifiedNames()).contains("127.9.9.9").doesNotContain("a.example");
+        assertThat(certificates.problems())
+                .singleElement()
+                .matches(each -> each.code() == ProblemCode.CA_EXCLUDES_NAME)
+                .matches(each -> each.subject().item().equals("a.example"));
+
+        certificates.renew(false, true, reporter);
+        assertThat(certificates.certifiedNames()).contains("a.example");
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void the_ca_of_an_earlier_release_keeps_certifying_all_names_and_is_reported()
+            throws Exception {
+        CertifiedKey old = openssl.issue(null, NameScope.UNLIMITED, List.of("a"), now()).ca();
+        shared.put(Certificates.CA_ENTRY, old.encodedCertificate() + " " + old.key().base64());
+        Files.writeString(conf.resolve("httpd.conf"), "Define ServerAlias a.example");
+
+        certificates.renewIfDue(false);
+
+        assertThat(certificates.certifiedNames()).contains("a.example");
+        assertThat(certificates.problems())
+                .singleElement()
+                .matches(each -> each.code() == ProblemCode.CA_UNCONSTRAINED);
     }
 
     @Test
@@ -138,7 +170,7 @@ class CertificatesTest {
         String former = read("cacert.crt");
         openssl.create("other", "/O=SafeKit for Linux/CN=Other cluster", Openssl.EC);
         openssl.sh("cat other.crt >>web/conf/cacert.crt");
-        CertifiedKey next = openssl.issue(null, List.of("node2"), now()).ca();
+        CertifiedKey next = openssl.issue(null, names.scope(), List.of("node2"), now()).ca();
         var changed = new CountDownLatch(1);
         String fingerprint = X509.fingerprint(X509.der(next.certificate()));
         certificates.addListener(() -> {
@@ -150,7 +182,7 @@ class CertificatesTest {
         try (var board = new ProblemBoard();
                 Certificates running = certificates) {
             running.start(board);
-            shared.put(Certificates.CA_ENTRY, next.entry());
+            shared.put(Certificates.CA_ENTRY, next.entry(names.scope()));
             assertThat(changed.await(120, TimeUnit.SECONDS)).isTrue();
         }
 
@@ -300,9 +332,9 @@ class CertificatesTest {
     @Test
     void files_that_are_copied_during_a_renewal_stay() throws Exception {
         Issuer slow =
-                (ca, hosts, now) -> {
+                (ca, scope, hosts, now) -> {
                     installOwn();
-                    return openssl.issue(ca, hosts, now);
+                    return openssl.issue(ca, scope, hosts, now);
                 };
 
         new Certificates(names, shared, slow, this::now).setUp(reporter);
@@ -337,7 +369,9 @@ class CertificatesTest {
 
     @Test
     void a_missing_tool_is_named() {
-        assertThatThrownBy(() -> new PkiProcess(names.home()).issue(null, List.of("a"), now()))
+        assertThatThrownBy(() ->
+                        new PkiProcess(names.home())
+                                .issue(null, names.scope(), List.of("a"), now()))
                 .hasMessageContaining("private/lib/web failed");
     }
 

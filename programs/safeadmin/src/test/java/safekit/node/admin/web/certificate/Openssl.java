@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.IpAddress;
+import safekit.core.web.NameScope;
 import safekit.core.web.Pem;
 
 /**
@@ -43,7 +44,7 @@ record Openssl(Path directory) implements Issuer {
     }
 
     @Override
-    public Issued issue(@Nullable CertifiedKey ca, List<String> hosts, Instant now)
+    public Issued issue(@Nullable CertifiedKey ca, NameScope scope, List<String> hosts, Instant now)
             throws IOException {
         if (ca == null) {
             create("ca", "/O=SafeKit for Linux/CN=CA", EC + " -days 7305");
