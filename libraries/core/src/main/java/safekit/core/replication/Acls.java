@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.core.replication.Operation.ExtendedAttribute;
 
@@ -49,6 +50,18 @@ public final class Acls {
                     tag + ":" + (name.isEmpty() ? "" + id : name) + ":" + bytes.getShort(at + 2));
         }
         return String.join(",", entries);
+    }
+
+    /** Passes on the ids of the users and groups that an ACL names. */
+    public static void forEachId(byte[] acl, LongConsumer users, LongConsumer groups) {
+        ByteBuffer bytes = ByteBuffer.wrap(acl).order(ByteOrder.LITTLE_ENDIAN);
+        for (int at = HEADER_BYTES; at + ENTRY_BYTES <= acl.length; at += ENTRY_BYTES) {
+            int tag = bytes.getShort(at);
+            if (tag == NAMED_USER || tag == NAMED_GROUP) {
+                (tag == NAMED_USER ? users : groups)
+                        .accept(Integer.toUnsignedLong(bytes.getInt(at + 4)));
+            }
+        }
     }
 
     /** The preferred attributes, and each ACL of the others that they lack. */

@@ -12,18 +12,24 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.health.Fact;
+import safekit.core.protocol.bytes.Bytes;
+import safekit.core.replication.Acls;
 import safekit.linux.concurrent.Deadline;
+import safekit.linux.file.PinnedPath;
 import safekit.replication.NotReplicated;
 
 /**
- * Finds the owners of the files in a replicated directory. It examines a limited number of files,
- * level by level from the top, so that the cost does not depend on the size of the directory.
+ * Finds the owners of the files in a replicated directory, and the accounts in their ACLs. It
+ * examines a limited number of files, level by level from the top, so that the cost does not depend
+ * on the size of the directory.
  */
 final class OwnerSample {
     private static final int MAX_FILES = 2000;
@@ -40,6 +46,9 @@ final class OwnerSample {
 
     /** For each gid, the uids of the files whose mode grants that group more than others. */
     private final Map<Long, List<Long>> groups = new TreeMap<>();
+
+    /** The gids in ACLs, which always decide about access. */
+    private final Set<Long> namedGroups = new HashSet<>();
 
     private final Deadline deadline = Deadline.after(MAX_DURATION);
     private int files;
@@ -98,10 +107,24 @@ final class OwnerSample {
         if (((mode >> 3) & ~mode & 7) != 0 && !privileged.contains(uid)) {
             privileged.add(uid);
         }
+        if (type == DIRECTORY || type == REGULAR_FILE) {
+            examineAcls(file);
+        }
         if (type == DIRECTORY) {
             directories.add(file);
         } else if (type == REGULAR_FILE) {
             bytes += number(status, "size");
+        }
+    }
+
+    private void examineAcls(Path file) throws IOException {
+        try (PinnedPath pinned = PinnedPath.open(file)) {
+            for (Bytes name : Acls.NAMES) {
+                byte[] acl = pinned.attribute(name.toArray()).orElse(new byte[0]);
+                Acls.forEachId(acl, uid -> users.putIfAbsent(uid, false), namedGroups::add);
+            }
+        } catch (NoSuchFileException | NotDirectoryException | PinnedPath.UntrustedLink changed) {
+            files++; // The application has removed or replaced it meanwhile.
         }
     }
 
@@ -114,6 +137,7 @@ final class OwnerSample {
 
     /** After a timeout the size is left out, or the busier node would seem to have less data. */
     private List<Fact> facts(String directory, boolean timedOut) throws IOException {
+        namedGroups.forEach(gid -> groups.putIfAbsent(gid, List.of()));
         users.remove(0L);
         groups.remove(0L);
         var facts = new ArrayList<>(AccountFacts.lookUp(keys(users), keys(groups)));
@@ -125,7 +149,9 @@ final class OwnerSample {
         }
         users.forEach((uid, top) -> facts.add(new Fact.Owner(directory, Fact.Kind.USER, uid, top)));
         groups.forEach((gid, owners) -> {
-            boolean shared = owners.stream().anyMatch(uid -> !gid.equals(primaryGroups.get(uid)));
+            boolean shared =
+                    namedGroups.contains(gid)
+                            || owners.stream().anyMatch(uid -> !gid.equals(primaryGroups.get(uid)));
             facts.add(new Fact.Owner(directory, Fact.Kind.GROUP, gid, shared));
         });
         if (!timedOut) {

@@ -17,6 +17,8 @@ import safekit.core.config.module.replication.Rfs;
 import safekit.core.config.xml.Source;
 import safekit.core.diagnostics.health.Fact;
 import safekit.core.replication.coverage.DataFiles;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.process.Program;
 import safekit.node.admin.platform.operation.TimedTasks;
 
 class CollectorsTest {
@@ -35,6 +37,10 @@ class CollectorsTest {
         file("private", 4002, 4003, 0600);
         file("shared", 0, 4004, 0640);
         file("local", 4005, 4005, 0640);
+        Program.Result acl =
+                Program.of("setfacl", "-m", "u:4006:r,d:g:4007:r", directory.toString())
+                        .run(Deadline.UNLIMITED);
+        assertThat(acl.succeeded()).as(acl.errors()).isTrue();
         String path = directory.toString();
         var local = new ReplicatedDirectory.ExcludedPath("local", Source.NOWHERE);
 
@@ -55,6 +61,8 @@ class CollectorsTest {
                         new Fact.Owner(path, Fact.Kind.USER, 4002, false),
                         new Fact.Owner(path, Fact.Kind.GROUP, 4003, false),
                         new Fact.Owner(path, Fact.Kind.GROUP, 4004, true),
+                        new Fact.Owner(path, Fact.Kind.USER, 4006, false),
+                        new Fact.Owner(path, Fact.Kind.GROUP, 4007, true),
                         new Fact.Contents(path, 2));
     }
 
