@@ -1,4 +1,7 @@
-"""metadata.py fill|change DIRECTORY SEED gives files random metadata; metadata.py list DIRECTORY prints it."""
+"""metadata.py fill|change DIRECTORY SEED gives files random metadata; metadata.py list DIRECTORY prints it.
+
+A directory named "synced" gets what synced files can be: regular files with one name each, whose times do not count.
+"""
 
 import hashlib
 import os
@@ -9,6 +12,7 @@ import sys
 
 ANY = 0xFFFFFFFF
 TYPES = [stat.S_IFREG, stat.S_IFDIR, stat.S_IFLNK, stat.S_IFIFO, stat.S_IFCHR]
+SYNCED = os.path.basename(sys.argv[2]) == "synced"
 
 
 def acl(luck):
@@ -46,13 +50,14 @@ def decorate(path, luck, share):
 
 def paths(top):
     below = [os.path.join(parent, name) for parent, dirs, files in os.walk(top) for name in dirs + files]
-    return [top] + sorted(below)
+    return sorted(below) if SYNCED else [top] + sorted(below)
 
 
 def fill(top, luck):
     os.makedirs(top, exist_ok=True)
     parents = [top]
-    for number, kind in enumerate(TYPES * 5):
+    types = [stat.S_IFREG] if SYNCED else TYPES
+    for number, kind in enumerate(types * 5):
         path = os.path.join(luck.choice(parents), "%d-%d" % (number, luck.randrange(10**9)))
         if kind == stat.S_IFDIR:
             os.mkdir(path)
@@ -62,12 +67,13 @@ def fill(top, luck):
         elif kind == stat.S_IFREG:
             with open(path, "wb") as file:
                 file.write(luck.randbytes(luck.choice([0, 100, 2 << 20])))
-            os.link(path, path + "-link")
+            if not SYNCED:
+                os.link(path, path + "-link")
         else:
             os.mknod(path, kind | 0o600, os.makedev(1, 3))
         # The first file of each type gets every attribute, and the last keeps what it has inherited.
-        if number < len(TYPES) * 4:
-            decorate(path, luck, 1 if number < len(TYPES) else 0.5)
+        if number < len(types) * 4:
+            decorate(path, luck, 1 if number < len(types) else 0.5)
 
 
 def change(top, luck):
@@ -79,7 +85,8 @@ def change(top, luck):
 def describe(top):
     for path in paths(top):
         status = os.lstat(path)
-        fields = [os.path.relpath(path, top), oct(status.st_mode), status.st_uid, status.st_gid, status.st_mtime_ns]
+        fields = [os.path.relpath(path, top), oct(status.st_mode), status.st_uid, status.st_gid]
+        fields.append(0 if SYNCED else status.st_mtime_ns)
         if stat.S_ISREG(status.st_mode):
             with open(path, "rb") as file:
                 fields += [status.st_nlink, hashlib.sha256(file.read()).hexdigest()[:8]]

@@ -296,6 +296,17 @@ public final class PinnedPath implements AutoCloseable {
                 : Optional.of(Memory.bytesAt(buffer, PathWalk.checked(result, realPath)));
     }
 
+    /** The names of its extended attributes. */
+    public List<String> attributeNames() throws IOException {
+        long buffer = Scratch.mine().value();
+        int result = LowerFile.extendedNames(descriptor, buffer, Scratch.VALUE_BYTES);
+        if (result == 0 || result == -Errno.EOPNOTSUPP) {
+            return List.of();
+        }
+        byte[] names = Memory.bytesAt(buffer, PathWalk.checked(result, realPath) - 1);
+        return List.of(new String(names, StandardCharsets.UTF_8).split("\0", -1));
+    }
+
     public void setAttribute(byte[] name, byte[] value) throws IOException {
         int result = LowerFile.setExtended(descriptor, name, value, 0);
         if (result < 0) {

@@ -26,7 +26,7 @@ record RunningHost(NetworkNamespace network, Process holder, long init) {
     /**
      * The host's first process is a `cat` that reads a pipe of the lab's JVM. When the JVM ends,
      * `cat` ends too, and with it all processes of the host. SIGCHLD ignored makes the kernel reap
-     * the orphans.
+     * the orphans. A test can leave a script `at-boot` on the disk.
      */
     private static final String BOOT =
             """
@@ -41,6 +41,7 @@ record RunningHost(NetworkNamespace network, Process holder, long init) {
             cat /proc/sys/kernel/random/uuid >"$4"
             mkdir -p "$3"
             mount "$2" "$3"
+            if [ -e "$3/at-boot" ]; then (cd "$3" && sh -e at-boot); fi
             echo ready
             exec env --ignore-signal=CHLD cat >/dev/null
             """;

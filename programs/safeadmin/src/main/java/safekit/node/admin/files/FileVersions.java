@@ -10,16 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.attribute.UserDefinedFileAttributeView;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.apache.commons.codec.digest.DigestUtils;
 import safekit.core.replication.Acls;
 import safekit.core.replication.coverage.SyncedFile;
@@ -33,6 +31,10 @@ final class FileVersions {
     private static final Duration SETTLED = Duration.ofSeconds(2);
 
     private static final int SPECIAL_BITS = 07000;
+
+    /** The attributes that copy-files packs, besides ACLs. */
+    private static final Pattern COPIED =
+            Pattern.compile("(?s)(user|trusted)\\..*|security\\.(capability|NTACL)");
 
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
@@ -90,23 +92,13 @@ final class FileVersions {
         file.attribute(Acls.ACCESS.toArray())
                 .ifPresent(acl ->
                         found.put("acl", Acls.withNames(acl, Accounts::user, Accounts::group)));
-        var names = new ArrayList<>(List.of("security.capability"));
-        userAttributes(file).forEach(name -> names.add("user." + name));
-        for (String name : names) {
+        for (String name :
+                file.attributeNames().stream().filter(COPIED.asMatchPredicate()).toList()) {
             file.attribute(name.getBytes(StandardCharsets.UTF_8))
                     .ifPresent(value -> found.put(name, HexFormat.of().formatHex(value)));
         }
         return found.isEmpty()
                 ? ""
                 : SyncedFile.EXTRAS + "%.16s".formatted(DigestUtils.sha256Hex(found.toString()));
-    }
-
-    private static List<String> userAttributes(PinnedPath file) {
-        try {
-            return Files.getFileAttributeView(file.path(), UserDefinedFileAttributeView.class)
-                    .list();
-        } catch (IOException unsupported) {
-            return List.of();
-        }
     }
 }
