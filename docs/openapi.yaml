@@ -9455,7 +9455,7 @@ paths:
                   description: Replace a certificate that you have installed, keeping a backup
                 newCa:
                   type: boolean
-                  description: Also replace the cluster CA on all nodes
+                  description: Also replace the cluster CA on all nodes, with one for the present names
               additionalProperties: false
             example: {}
       responses:

@@ -14,7 +14,13 @@ http_status() { # host, path on port 9010; prints the status and the target of a
     outside curl -s -m 5 -o /dev/null -w '%{http_code} %{redirect_url}' "http://$(address_of "$1"):9010$2"
 }
 
+open_port_9010() { # host
+    on "$1" sh -c 'mkdir -p /var/safekit/webservice && touch /var/safekit/webservice/port-9010-open'
+    await outside curl -s -m 5 -o /dev/null "http://$(address_of "$1"):9010/"
+}
+
 begin_probing() { # host that stays primary
+    open_port_9010 "$1"
     rm -f "$work/probed"
     : >"$work/probes"
     while [ ! -e "$work/probed" ]; do
@@ -62,6 +68,7 @@ set_up_web_service() {
     for each in node1 node2; do
         on "$each" systemctl --quiet is-enabled safewebserver || fail "safewebserver is not enabled on $each"
         [ "$(web_process "$each")" = 0 ] || fail "the web service runs on $each before its setup"
+        open_port_9010 "$each"
         [ "$(http_status "$each" /)" = '503 ' ] || fail "$each shows no setup page"
     done
     on node1 safekit webservercfg -passwd "$web_password"

@@ -15,6 +15,8 @@
     <user>
       <var name="DIRECTORY" value="%DIRECTORY%"/>
       <var name="SERVICES" value="%SERVICES%"/>
+      <!-- Opens port 9010 for the load balancer. -->
+      <var name="HEALTH_PROBE" value="yes"/>
     </user>
     <errd polltimer="5s" detection="immediate">
       <services names="%SERVICES%" class="prim" action="restart"/>

@@ -26,8 +26,8 @@
 
     - name: Open the firewall
       ansible.builtin.command:
-        cmd: /opt/safekit/private/bin/firewallcfg add
-        creates: /var/safekit/firewall/node
+        cmd: /opt/safekit/private/bin/firewallcfg open
+        creates: /var/safekit/firewall/open
       when: safekit_open_firewall | bool
 
     - name: Configure the cluster

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import safekit.api.catalog.UpgradeOperations;
+import safekit.api.monitoring.UpgradeRepairs;
 import safekit.cli.Client.NotRunning;
 import safekit.core.config.upgrade.NodeReport;
 import safekit.core.protocol.local.LocalMessage.Output;
@@ -37,6 +38,15 @@ record ClusterNodes(Path socket) implements UpgradeRun.Nodes {
     }
 
     @Override
+    public UpgradeRepairs repairs() throws IOException, NotRunning {
+        var output = new ArrayList<Output>();
+        if (send("*", output, UpgradeOperations.UPGRADE_REPAIRS.name()) != 0) {
+            throw new IOException(errors(output));
+        }
+        return UpgradeRepairs.parse(text(output));
+    }
+
+    @Override
     public String execute(String node, String... words) throws IOException, NotRunning {
         var output = new ArrayList<Output>();
         return outcome(send(node, output, words), output);
@@ -51,7 +61,12 @@ record ClusterNodes(Path socket) implements UpgradeRun.Nodes {
         if (code == Main.NOT_RUNNING) {
             throw new IOException(text(output));
         }
-        return code == 0 ? "" : text(output);
+        return code == 0 ? "" : errors(output);
+    }
+
+    private static String errors(List<Output> output) {
+        String errors = text(output.stream().filter(each -> each.stream() != 1).toList());
+        return errors.isEmpty() ? "it has failed: " + text(output) : errors;
     }
 
     private int send(String node, List<Output> output, String... words)

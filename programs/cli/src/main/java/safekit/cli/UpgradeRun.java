@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.api.catalog.UpgradeOperations;
 import safekit.api.monitoring.UpgradePlan;
+import safekit.api.monitoring.UpgradeRepairs;
 import safekit.cli.Client.NotRunning;
 import safekit.core.config.module.service.Mode;
 import safekit.core.config.upgrade.NodeReport;
@@ -46,6 +47,9 @@ final class UpgradeRun {
     interface Nodes {
         /** The current report of each node. */
         List<NodeReport> ask() throws IOException, NotRunning;
+
+        /** What all nodes lack together. They must run the installed version. */
+        UpgradeRepairs repairs() throws IOException, NotRunning;
 
         /**
          * Runs a command on a node. Returns its error, or an empty text. Throws when there is no
@@ -98,7 +102,7 @@ final class UpgradeRun {
     /** Prints what {@link #run} would do. Returns the exit code. */
     int plan(boolean json) throws IOException, NotRunning {
         known = nodes.ask();
-        var plan = UpgradePlan.of(known, Upgrade.plan(known, interrupt));
+        var plan = describe(Upgrade.plan(known, interrupt));
         var printer = new StreamPrinter(out, err);
         if (json) {
             printer.json(plan);
@@ -119,12 +123,12 @@ final class UpgradeRun {
     int run(@Nullable BufferedReader answers) throws IOException, NotRunning {
         known = nodes.ask();
         List<Step> steps = Upgrade.plan(known, interrupt);
-        var plan = UpgradePlan.of(known, steps);
+        var plan = describe(steps);
         plan.print(new StreamPrinter(out, err));
         if (plan.exitCode() != 0) {
             return Main.FAILURE;
         }
-        if (steps.size() > 1 && answers != null) {
+        if (!plan.steps().isEmpty() && answers != null) {
             out.print("Type yes to begin: ");
             out.flush();
             if (!"yes".equalsIgnoreCase(String.valueOf(answers.readLine()).strip())) {
@@ -135,9 +139,9 @@ final class UpgradeRun {
         Map<String, String> before = primaries();
         try {
             Step.End end = carryOut(Upgrade.interrupted(steps));
-            if (steps.size() > 1) {
+            if (!plan.steps().isEmpty()) {
                 if (end.verdict() == Step.Verdict.WELL) {
-                    repairScripts();
+                    repair(plan.manual());
                 }
                 show(end);
             }
@@ -149,15 +153,29 @@ final class UpgradeRun {
         }
     }
 
-    /** A module that needs the administrator does not fail the upgrade: status keeps warning. */
-    private void repairScripts() throws IOException, NotRunning {
-        log(UpgradePlan.REPAIR);
+    private UpgradePlan describe(List<Step> steps) throws IOException, NotRunning {
+        boolean isUpgraded =
+                steps.getFirst() instanceof Step.End end && end.verdict() == Step.Verdict.WELL;
+        return UpgradePlan.of(known, steps, isUpgraded ? nodes.repairs() : UpgradeRepairs.NONE);
+    }
+
+    /**
+     * A repair that is refused does not fail the upgrade: status keeps warning.
+     *
+     * @param shown the manual repairs that the plan has listed
+     */
+    private void repair(List<String> shown) throws IOException, NotRunning, Failed {
+        await(new Step.Settle("the modules have started"));
+        nodes.repairs().automatic().forEach(this::log);
         var failures = new LinkedHashSet<String>();
         for (NodeReport each : known) {
             failures.add(nodes.execute(each.node(), UpgradeOperations.UPGRADE_REPAIR.name()));
         }
         failures.remove("");
         failures.forEach(each -> err.println("Warning: " + each));
+        var manual = new ArrayList<>(nodes.repairs().manual());
+        manual.removeAll(shown);
+        UpgradePlan.printManual(manual, new StreamPrinter(out, err));
     }
 
     private void reportMoves(Map<String, String> formerPrimaries) {

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import safekit.api.monitoring.UpgradePlan;
+import safekit.api.monitoring.UpgradeRepairs;
 import safekit.cli.Client.NotRunning;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
@@ -36,6 +38,7 @@ class UpgradeRunTest {
         private final boolean[] isNew = new boolean[2];
         private final List<String> repaired = new ArrayList<>();
         private String unsafe = "";
+        private String lacking = "";
         private int primary;
         private int away = -1;
         private long nanos;
@@ -73,6 +76,12 @@ class UpgradeRunTest {
             var ready = new DisplayState(state, Substate.Ready);
             return new NodeReport.Module(
                     name, mode, Condition.running(ready, Condition.Copy.GOOD, -1, ""), false);
+        }
+
+        @Override
+        public UpgradeRepairs repairs() {
+            assertThat(isNew).as("an older safeadmin lacks the command").containsOnly(true);
+            return UpgradeRepairs.parse(lacking + lacking);
         }
 
         @Override
@@ -155,6 +164,28 @@ class UpgradeRunTest {
     }
 
     @Test
+    void repairs_are_listed_once_and_an_upgraded_cluster_gets_them_only_after_a_yes()
+            throws Exception {
+        pair.lacking = "automatic=db: update\nmanual=db: safekit restart -m db\n";
+        assertThat(run(null)).isZero();
+        assertThat(printed())
+                .containsOnlyOnce("db: update")
+                .containsOnlyOnce("safekit restart -m db");
+
+        printed.reset();
+        pair.repaired.clear();
+        assertThat(command().plan(true)).isZero();
+        assertThat(printed())
+                .contains(
+                        "\"steps\":[\"db: update\"]", "\"manual\":[\"db: safekit restart -m db\"]");
+        assertThat(run("no\n")).isEqualTo(1);
+        assertThat(pair.repaired).isEmpty();
+        assertThat(run("yes\n")).isZero();
+        assertThat(pair.repaired).containsExactly("node1", "node2");
+        assertThat(pair.orders).hasSize(3);
+    }
+
+    @Test
     void a_plan_changes_nothing() throws Exception {
         assertThat(command().plan(false)).isZero();
         assertThat(printed())
@@ -165,9 +196,10 @@ class UpgradeRunTest {
                           1. node2: restart of safeadmin
                           2. db: swap, the application moves from node1 to node2
                           3. node1: restart of safeadmin
-                          4. repair of unsafe scripts, where that needs no restart and loses no edit
+                          4. %s
                         To do this: safekit upgrade run
-                        """);
+                        """
+                                .formatted(UpgradePlan.REPAIR));
         assertThat(pair.orders).isEmpty();
     }
 

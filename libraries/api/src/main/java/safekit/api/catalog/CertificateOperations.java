@@ -36,7 +36,8 @@ public final class CertificateOperations {
     public static final Parameter<Boolean> NEW_CA =
             Parameter.flag("newca")
                     .asOption("--new-ca")
-                    .described("also replace the cluster CA on all nodes, with one for the present names");
+                    .described(
+                            "also replace the cluster CA on all nodes, with one for the present names");
 
     public static final Operation<CertificateReport> CHECK =
             SUBJECT.query("checkcert", Role.MONITOR, CertificateReport.class)

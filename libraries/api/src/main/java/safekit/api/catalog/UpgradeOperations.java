@@ -8,6 +8,7 @@ import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.Role;
 import safekit.api.monitoring.UpgradePlan;
+import safekit.api.monitoring.UpgradeRepairs;
 import safekit.api.monitoring.UpgradeStatus;
 
 /** The operations that upgrade SafeKit itself. */
@@ -29,7 +30,7 @@ public final class UpgradeOperations {
             SUBJECT.query("upgrade plan", Role.ADMIN, UpgradePlan.class)
                     .summary("show how all nodes would be upgraded to the installed version")
                     .description(
-                            "Lists the restarts and switchovers in their order, or the nodes on which the new package is not installed yet. Nothing is changed.")
+                            "Lists the restarts and switchovers in their order, or the nodes on which the new package is not installed yet. Once all nodes run it, lists the safer defaults that they still lack. Nothing is changed.")
                     .with(INTERRUPT)
                     .is(Trait.CLIENT_SIDE)
                     .example("safekit upgrade plan", "preview the upgrade")
@@ -57,9 +58,14 @@ public final class UpgradeOperations {
                     .is(Trait.PEER)
                     .add();
 
+    public static final Operation<UpgradeRepairs> UPGRADE_REPAIRS =
+            SUBJECT.peerQuery("upgrade repairs", Role.ADMIN, UpgradeRepairs.class)
+                    .summary("list the safer defaults that this node and its modules lack")
+                    .add();
+
     public static final Operation<Done> UPGRADE_REPAIR =
             SUBJECT.action("upgrade repair", Role.ADMIN)
-                    .summary("update the modules whose scripts have a known security fault")
+                    .summary("apply the safer defaults that interrupt no client")
                     .is(Trait.PLUMBING)
                     .add();
 

@@ -11,16 +11,21 @@ import safekit.core.config.upgrade.Step;
 /**
  * How the nodes would be upgraded to the installed version.
  *
- * @param steps the restarts and switchovers, in their order
+ * @param steps the restarts, switchovers and repairs, in their order
  * @param verdict what would be true after the steps
  * @param conclusion the verdict in words, with what to do about it
+ * @param manual the repairs that are left to the administrator, each with its command
  */
 public record UpgradePlan(
-        List<Node> nodes, List<String> steps, Step.Verdict verdict, String conclusion)
+        List<Node> nodes,
+        List<String> steps,
+        Step.Verdict verdict,
+        String conclusion,
+        List<String> manual)
         implements Result {
     /** The last step. Only the new version can tell which modules it concerns. */
     public static final String REPAIR =
-            "repair of unsafe scripts, where that needs no restart and loses no edit";
+            "safer defaults that interrupt no client: updates of template modules, witnesses and narrower firewall rules. The others are listed with their commands";
 
     /**
      * The versions of a node.
@@ -34,7 +39,8 @@ public record UpgradePlan(
             @Nullable String failure) {}
 
     /** Describes a plan, whose last step is its end. */
-    public static UpgradePlan of(List<NodeReport> reports, List<Step> plan) {
+    public static UpgradePlan of(
+            List<NodeReport> reports, List<Step> plan, UpgradeRepairs repairs) {
         var nodes = new ArrayList<Node>();
         for (NodeReport each : reports) {
             nodes.add(
@@ -48,7 +54,8 @@ public record UpgradePlan(
         if (!steps.isEmpty() && end.verdict() == Step.Verdict.WELL) {
             steps.add(REPAIR);
         }
-        return new UpgradePlan(nodes, steps, end.verdict(), end.text());
+        steps.addAll(repairs.automatic());
+        return new UpgradePlan(nodes, steps, end.verdict(), end.text(), repairs.manual());
     }
 
     @Override
@@ -67,6 +74,14 @@ public record UpgradePlan(
             out.line(conclusion);
         } else if (steps.isEmpty() || verdict == Step.Verdict.REFUSED) {
             out.errorLine("Error: " + conclusion);
+        }
+        printManual(manual, out);
+    }
+
+    public static void printManual(List<String> repairs, Printer out) {
+        if (!repairs.isEmpty()) {
+            out.line("Left to you, because it may affect clients or your own settings:");
+            repairs.forEach(each -> out.line("  - " + each));
         }
     }
 

@@ -3,6 +3,7 @@ package safekit.node.web;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 import safekit.linux.concurrent.Threads;
 
 /**
- * Serves the public pages on all local addresses, retrying while the port is in use. Thread-safe.
+ * Serves the public pages on 127.0.0.1 or on all addresses, retrying while the port is in use.
+ * Thread-safe.
  */
 public final class PublicPages implements AutoCloseable {
     public static final int PORT = 9010;
@@ -21,6 +23,7 @@ public final class PublicPages implements AutoCloseable {
     public static final String START_EPOCH = "X-Start-Epoch";
 
     private static final System.Logger LOG = System.getLogger(PublicPages.class.getName());
+    private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private static final int BACKLOG = 64;
     private static final int RETRY_SECONDS = 2;
 
@@ -40,6 +43,7 @@ public final class PublicPages implements AutoCloseable {
             new ScheduledThreadPoolExecutor(1, Threads.factory("public pages"));
     private @Nullable HttpServer server;
     private boolean failureLogged;
+    private boolean everywhere;
 
     private PublicPages(
             int port, Path htdocs, ModuleStateProvider states, Supplier<WebRoute> route) {
@@ -51,7 +55,7 @@ public final class PublicPages implements AutoCloseable {
     }
 
     /**
-     * Begins to listen.
+     * Begins to listen on 127.0.0.1.
      *
      * @param port 0 for any free port
      * @param htdocs the directory of the pages
@@ -64,12 +68,28 @@ public final class PublicPages implements AutoCloseable {
         return pages;
     }
 
+    /** Chooses between all addresses and 127.0.0.1. A change ends the open connections. */
+    public synchronized void setEverywhere(boolean wanted) {
+        if (everywhere != wanted) {
+            everywhere = wanted;
+            if (server != null) {
+                server.stop(0);
+                server = null;
+                listen();
+            }
+        }
+    }
+
     private synchronized void listen() {
         if (timer.isShutdown()) {
             return;
         }
         try {
-            HttpServer opened = HttpServer.create(new InetSocketAddress(port), BACKLOG);
+            var address =
+                    everywhere
+                            ? new InetSocketAddress(port)
+                            : new InetSocketAddress(LOOPBACK, port);
+            HttpServer opened = HttpServer.create(address, BACKLOG);
             opened.createContext(HealthProbe.ROOT, probe);
             opened.createContext(Mosaic.ROOT, mosaic);
             opened.createContext("/", entrance);

@@ -1,6 +1,7 @@
 package safekit.node.admin;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import safekit.core.diagnostics.metrics.Samples;
 import safekit.node.admin.arbiter.ArbiterFeature;
@@ -36,6 +37,7 @@ import safekit.node.admin.replica.ReplicaFeature;
 import safekit.node.admin.restore.RestoreFeature;
 import safekit.node.admin.snmp.SnmpFeature;
 import safekit.node.admin.support.SupportFeature;
+import safekit.node.admin.upgrade.UpgradeFeature;
 import safekit.node.admin.watchdog.WatchdogFeature;
 import safekit.node.admin.web.WebFeature;
 import safekit.node.home.Home;
@@ -119,6 +121,7 @@ final class Features {
                         context, cluster, arbiter.changes(), config.changes(), imports, undecided));
 
         daemon.add(new SupportFeature(home));
+        daemon.add(new UpgradeFeature(board, daemon::node, List.of(config, arbiter, cluster, web)));
         return web;
     }
 }

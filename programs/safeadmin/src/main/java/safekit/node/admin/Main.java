@@ -91,6 +91,7 @@ public final class Main {
         FirewallRepair.start(home);
         Path htdocs = home.safe().resolve("web/htdocs");
         PublicPages pages = PublicPages.open(PublicPages.PORT, htdocs, daemon, web::route);
+        web.control(pages);
         ServiceManager systemd = ServiceManager.ofThisProcess();
         Thread hook = Threads.unstarted("shutdown", () -> end(systemd, daemon, server, pages));
         Runtime.getRuntime().addShutdownHook(hook);

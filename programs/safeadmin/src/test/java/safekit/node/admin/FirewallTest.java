@@ -111,7 +111,7 @@ class FirewallTest {
                         iptables -P INPUT DROP
                         iptables -A INPUT -p tcp --dport 22 -j ACCEPT
                         iptables -S >before
-                        for each in 1 2; do firewallcfg add; done
+                        for each in 1 2; do firewallcfg open; done
                         ip6tables -S SAFEKIT | grep -c ACCEPT
                         firewallcfg del web.1
                         MOVED=4900 firewallcfg add db
@@ -183,8 +183,8 @@ class FirewallTest {
                         touch runs
                         echo 'dmz rule priority="1" port port="9010" protocol="tcp" reject' >now
                         cp now stored
-                        firewallcfg add
-                        firewallcfg add
+                        firewallcfg open
+                        firewallcfg open
                         wc -l <now
                         firewallcfg del web.1
                         MOVED=4900 firewallcfg add db
@@ -256,7 +256,7 @@ class FirewallTest {
                         """
                         cd $SAFEVAR
                         web_ports() { echo $(iptables -S | grep -o '9010\\|9453\\|9443'); }
-                        firewallcfg add
+                        firewallcfg open
                         iptables -D SAFEKIT -p tcp --dport 9453 -j ACCEPT
                         firewallcfg repair >/dev/null
                         web_ports
@@ -290,7 +290,7 @@ class FirewallTest {
     }
 
     @Test
-    void automatic_rules_admit_only_the_peers_until_add() throws Exception {
+    void automatic_rules_admit_only_the_peers_until_open() throws Exception {
         String said =
                 run(
                         """
@@ -307,7 +307,7 @@ class FirewallTest {
                         firewallcfg repair
                         firewallcfg repair
                         ip6tables -S SAFEKIT | grep 4806
-                        firewallcfg add
+                        firewallcfg open
                         iptables -S SAFEKIT | grep 4806
                         """);
         assertThat(said)
@@ -320,6 +320,36 @@ class FirewallTest {
                         The rules of SafeKit were missing in ip6tables and are restored
                         -A SAFEKIT -s fd00::/64 -p udp -m udp --dport 4806 -j ACCEPT
                         -A SAFEKIT -p udp -m udp --dport 4806 -j ACCEPT
+                        """);
+    }
+
+    @Test
+    void add_admits_only_the_peers_unless_a_node_sends_from_its_virtual_address() throws Exception {
+        String said =
+                run(
+                        """
+                        cd $SAFEVAR
+                        iptables -P INPUT DROP
+                        firewallcfg open
+                        firewallcfg add
+                        cat firewall/peers
+                        echo 10.0.0.2/32 >firewall/peers
+                        echo 9010/tcp >firewall/probe
+                        firewallcfg add
+                        iptables -S SAFEKIT | grep -c -e '-s 10.0.0.2/32'
+                        iptables -S SAFEKIT | grep -e '-A SAFEKIT -p'
+                        echo '<virtual_addr where="one_side"/>' >%s
+                        firewallcfg add db
+                        iptables -S SAFEKIT | grep 5608
+                        """
+                                .formatted(home.module("db").safeconf()));
+        assertThat(said)
+                .isEqualTo(
+                        """
+                        any
+                        6
+                        -A SAFEKIT -p tcp -m tcp --dport 9010 -j ACCEPT
+                        -A SAFEKIT -p tcp -m tcp --dport 5608 -j ACCEPT
                         """);
     }
 

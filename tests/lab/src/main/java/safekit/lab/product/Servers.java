@@ -192,7 +192,7 @@ public final class Servers implements AutoCloseable {
     /** Whether the module serves on this node, by its health probe. */
     public boolean isReady(Node node) {
         String address = node.host().address(lab.lans().getFirst());
-        return ask(address, "/var/modules/" + module + "/ready.txt").isGood();
+        return ask(address, "/var/modules/" + node.module() + "/ready.txt").isGood();
     }
 
     private Http.Answer ask(String address, String path) {

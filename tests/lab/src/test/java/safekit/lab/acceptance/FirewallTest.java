@@ -52,6 +52,10 @@ class FirewallTest extends OnServers {
     void the_ports_of_a_module_follow_its_configuration() {
         servers.allStopped();
         firewall(node1, "add");
+        Await.until(
+                "only the other node is admitted",
+                PROGRESS,
+                () -> rules(node1).contains("-s 10.77.0.2/32 -p udp -m udp --dport 4803 "));
         node1.order("deconfig");
         assertThat(rules(node1)).contains("--dport 4800 ").doesNotContain("--dport 4803 ");
         node1.order("config");

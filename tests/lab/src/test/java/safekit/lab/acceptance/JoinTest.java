@@ -13,7 +13,7 @@ import safekit.lab.product.Servers;
 /** {@code cluster join} finds the networks, and the set-up opens an active firewall by itself. */
 @Tag("lab")
 class JoinTest {
-    private static final String ESTABLISHED =
+    static final String ESTABLISHED =
             "iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT";
 
     private static String join(Node member, Node invited) {

@@ -64,7 +64,7 @@ class MetadataTest {
     private void syncFiles(Pair pair) {
         tree = "synced";
         for (Node node : List.of(pair.node1(), pair.node2(), pair.third())) {
-            sh(node, "echo '%s' >at-boot && sync && sh -e at-boot".formatted(OWN_STORE));
+            sh(node, "echo '%s' >at-boot && sync -f . && sh -e at-boot".formatted(OWN_STORE));
         }
         pair.node1().order("module", "add-directory", "/var/lib/safekit-files/notes", "--yes");
         pair.paired();

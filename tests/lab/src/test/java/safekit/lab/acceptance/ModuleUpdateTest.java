@@ -44,7 +44,8 @@ class ModuleUpdateTest extends OnServers {
             first.swap();
             second.becomes("PRIM Ready");
             upgrade(first);
-            first.becomes("SECOND Ready").order("witness", "add");
+            first.becomes("SECOND Ready");
+            assertThat(servers.isReady(second)).as("port 9010 stays open").isTrue();
             client.awaitProgress(PROGRESS);
             for (Node node : List.of(first, second)) {
                 Await.until("status warns", PROGRESS, () -> status(node).contains(WARNING));
@@ -53,8 +54,9 @@ class ModuleUpdateTest extends OnServers {
             copyActiveFiles(second, copies.resolve("old"));
 
             String started = query(STARTED).orThrow().out();
-            first.safekit("upgrade", "repair").orThrow();
-            awaitCheckerInActiveDirectory(second);
+            assertThat(first.safekit("upgrade", "run", "--yes").orThrow().out())
+                    .contains("listen-on-all-addresses");
+            awaitCheckerWithActiveScripts(second);
             client.awaitProgress(PROGRESS);
             assertThat(query(STARTED).orThrow().out()).isEqualTo(started);
             for (Node node : List.of(first, second)) {
@@ -80,6 +82,8 @@ class ModuleUpdateTest extends OnServers {
 
     private void startOldModule(Node first, Node second) {
         nodes.forEach(node -> node.changeVersion(Path.of(System.getProperty("safekit.unsafe"))));
+        // The hosts have first booted with the current version.
+        nodes.forEach(node -> node.sh("rm var/webservice/port-9010-on-demand").orThrow());
         Clusters.agree(node1);
         String data = first.replicated().toString();
         first.sh(
@@ -109,14 +113,15 @@ class ModuleUpdateTest extends OnServers {
     }
 
     /** A checker from before the update would still call the monitor in the replaced directory. */
-    private static void awaitCheckerInActiveDirectory(Node primary) {
+    private static void awaitCheckerWithActiveScripts(Node primary) {
         String bin = primary.safe() + "/private/modules/db/bin";
-        String directories =
-                "for p in $(pgrep -f '/[c]hecker db '); do readlink /proc/$p/cwd; done";
+        String comparisons =
+                "for p in $(pgrep -f '/[c]hecker db '); do diff -rq /proc/$p/cwd/ %s && echo same; done"
+                        .formatted(bin);
         Await.until(
                 "the checker runs the new scripts",
                 PROGRESS,
-                () -> primary.sh(directories + " | sort -u").out().strip().equals(bin));
+                () -> primary.sh(comparisons + " | sort -u").out().strip().equals("same"));
         Await.until(
                 "the new monitor succeeds",
                 PROGRESS,

@@ -355,6 +355,7 @@ class RestApiTest {
     @Test
     @Order(13)
     void the_health_probe_answers_while_the_web_service_is_stopped() {
+        node1.sh("touch var/webservice/port-9010-open").orThrow();
         node1.safekit("webserver", "stop").orThrow();
         assertThat(anonymous.isServed()).isFalse();
         Await.until("ready.txt answers", TIMEOUT, () -> servers.isReady(node1));

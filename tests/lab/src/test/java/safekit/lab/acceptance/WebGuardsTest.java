@@ -72,8 +72,11 @@ class WebGuardsTest {
     void port_9010_redirects_unless_plain_http_is_chosen() {
         WebClient plain =
                 anonymous.at(anonymous.base().replace("https", "http").replace("9453", "9010"));
+        node.sh("touch var/webservice/port-9010-open").orThrow();
+        node.safekit("webserver", "restart").orThrow();
         assertThat(plain.get("/login").hasStatus(307).header("Location"))
                 .isEqualTo(anonymous.base() + "/login");
+        node.sh("rm var/webservice/port-9010-open").orThrow();
         node.safekit("webservercfg", "--http", "-passwd", PASSWORD).orThrow();
         try {
             plain.get(API + "/level").hasStatus(401);

@@ -27,11 +27,20 @@ public final class PeerSources {
                     return List.of(ANY);
                 }
                 if (!node.name().equals(ownNode)) {
-                    int prefix = address.isSix() ? SIX_PREFIX : address.bits();
-                    sources.add(address.network(prefix) + "/" + prefix);
+                    sources.add(networkOf(address));
                 }
             }
         }
         return List.copyOf(sources);
+    }
+
+    /** Whether a result of {@link #of} includes this address. */
+    public static boolean admit(List<String> sources, IpAddress address) {
+        return sources.contains(ANY) || sources.contains(networkOf(address));
+    }
+
+    private static String networkOf(IpAddress address) {
+        int prefix = address.isSix() ? SIX_PREFIX : address.bits();
+        return address.network(prefix) + "/" + prefix;
     }
 }

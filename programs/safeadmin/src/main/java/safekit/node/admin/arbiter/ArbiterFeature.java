@@ -1,10 +1,15 @@
 package safekit.node.admin.arbiter;
 
+import java.io.IOException;
+import java.util.List;
+import safekit.api.CommandFailed;
 import safekit.api.catalog.ArbiterOperations;
 import safekit.api.catalog.CompareOperations;
 import safekit.api.catalog.WitnessOperations;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
+import safekit.node.admin.platform.Repair;
+import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.problem.ProblemBoard;
@@ -28,6 +33,11 @@ public record ArbiterFeature(ArbiterChange changes, ProblemBoard board) implemen
         handlers.addAction(WitnessOperations.REMOVE, witnesses::remove);
         handlers.add(WitnessOperations.TRIAL, WitnessTrial::runHere);
         handlers.addAction(WitnessOperations.PROBE, _ -> {});
+    }
+
+    @Override
+    public List<Repair> repairs(Call call) throws IOException, CommandFailed {
+        return new WitnessRepairs(changes.context()).find();
     }
 
     @Override

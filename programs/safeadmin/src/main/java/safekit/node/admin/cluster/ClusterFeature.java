@@ -5,9 +5,12 @@ import java.time.Duration;
 import java.util.List;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.ClusterOperations;
+import safekit.core.config.IpAddress;
+import safekit.core.config.cluster.PeerSources;
 import safekit.linux.concurrent.PeriodicTask;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
+import safekit.node.admin.platform.Repair;
 import safekit.node.admin.platform.firewall.Firewall;
 import safekit.node.admin.platform.link.LinkListener;
 import safekit.node.admin.platform.link.NodeNames;
@@ -64,6 +67,31 @@ public final class ClusterFeature implements Feature {
     @Override
     public void beforeBootStarts(boolean isNewBoot) throws IOException {
         sources.begin();
+    }
+
+    /** A router may translate a node's address although cluster.xml does not say so. */
+    @Override
+    public List<Repair> repairs(Call call) {
+        Cluster now = context.cluster().current();
+        var firewall = new Firewall(context.home());
+        if (now == null || !firewall.isOpenFromEarlierRelease(now)) {
+            return List.of();
+        }
+        List<String> admitted = PeerSources.of(now.config(), now.ownNode());
+        for (IpAddress caller : listener.callers()) {
+            if (!PeerSources.admit(admitted, caller)) {
+                return List.of(
+                        Repair.manual(
+                                "%s: the ports between nodes stay open to all addresses, because a node connects from %s, which is not in cluster.xml"
+                                        .formatted(now.ownNode(), caller),
+                                "when that has ended, run there: safekit -r firewallcfg add"));
+            }
+        }
+        return List.of(
+                new Repair(
+                        now.ownNode()
+                                + ": the firewall admits only the cluster's nodes to the ports between nodes",
+                        _ -> firewall.limitTo(now)));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package safekit.node.admin.config;
 
 import java.io.IOException;
+import java.util.List;
+import safekit.api.CommandFailed;
 import safekit.api.catalog.ArbiterOperations;
 import safekit.core.ha.farm.MemberTable;
 import safekit.node.admin.config.change.ChangeHandlers;
@@ -12,6 +14,8 @@ import safekit.node.admin.config.local.Installer;
 import safekit.node.admin.config.local.UnfencedStorage;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
+import safekit.node.admin.platform.Repair;
+import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.table.MirrorPairs;
 import safekit.node.problem.ProblemBoard;
@@ -68,6 +72,11 @@ public final class ConfigFeature implements Feature {
     @Override
     public MemberTable extend(MemberTable table) throws IOException {
         return table.withConfigVersions(receiver.versions().numbers());
+    }
+
+    @Override
+    public List<Repair> repairs(Call call) throws IOException, CommandFailed {
+        return changes.repairs(call);
     }
 
     @Override

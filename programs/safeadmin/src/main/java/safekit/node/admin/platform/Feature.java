@@ -1,7 +1,10 @@
 package safekit.node.admin.platform;
 
 import java.io.IOException;
+import java.util.List;
+import safekit.api.CommandFailed;
 import safekit.core.ha.farm.MemberTable;
+import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.supervision.StartRules;
 import safekit.node.admin.platform.table.KnownNodes;
@@ -41,6 +44,11 @@ public interface Feature extends StartRules, KnownNodes.Placement {
     /** Adds to the table that this node sends to the others. */
     default MemberTable extend(MemberTable table) throws IOException {
         return table;
+    }
+
+    /** What {@code upgrade run} should do or name on this node. Changes nothing. */
+    default List<Repair> repairs(Call call) throws IOException, CommandFailed {
+        return List.of();
     }
 
     /** safeadmin is about to stop all modules. */

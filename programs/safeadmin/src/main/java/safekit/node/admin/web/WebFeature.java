@@ -1,9 +1,15 @@
 package safekit.node.admin.web;
 
+import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.web.WebSettings.Transport;
 import safekit.node.admin.platform.Feature;
+import safekit.node.admin.platform.Repair;
 import safekit.node.admin.platform.event.EventBus;
 import safekit.node.admin.platform.module.Modules;
+import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Dispatcher;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.store.SharedEntries;
@@ -17,6 +23,7 @@ import safekit.node.admin.web.service.WebService;
 import safekit.node.admin.web.service.WebServiceHandlers;
 import safekit.node.admin.web.service.WebSettingsSource;
 import safekit.node.problem.ProblemBoard;
+import safekit.node.web.PublicPages;
 import safekit.node.web.WebRoute;
 
 /** safeadmin's part of the web service: accounts, certificates and the gateway. */
@@ -30,6 +37,7 @@ public final class WebFeature implements Feature {
     private final WebSettingsSource settings;
     private final WebService service;
     private final WebGateway gateway;
+    private final PublicPort port;
 
     public WebFeature(
             Modules modules,
@@ -53,15 +61,23 @@ public final class WebFeature implements Feature {
         gateway =
                 new WebGateway(home, cluster, dispatcher, accounts, server, events::isInTransition);
         settings.addListener(gateway::settingsChanged);
+        port =
+                new PublicPort(
+                        modules, nodes, () -> settings.current().transport() == Transport.HTTP);
     }
 
     @Override
     public void register(Handlers handlers) {
-        new WebServiceHandlers(service, accounts, store, certificates, nodes.cluster())
+        new WebServiceHandlers(service, accounts, store, certificates, nodes.cluster(), port::check)
                 .register(handlers);
         new AccountHandlers(accounts, store).register(handlers);
         new LayoutHandlers(modules, nodes, settings::current).register(handlers);
         certificates.register(handlers);
+    }
+
+    @Override
+    public void recover() throws IOException {
+        port.keepAfterUpgrade();
     }
 
     @Override
@@ -76,6 +92,27 @@ public final class WebFeature implements Feature {
         return settings.consoleUrl();
     }
 
+    /** Begins to decide on which addresses these pages are served. */
+    public void control(PublicPages pages) {
+        port.start(pages::setEverywhere);
+        settings.addListener(port::refresh);
+    }
+
+    @Override
+    public void modulesChanged() {
+        port.refresh();
+    }
+
+    @Override
+    public void membersChanged() {
+        port.refresh();
+    }
+
+    @Override
+    public List<Repair> repairs(Call call) throws IOException, CommandFailed {
+        return port.repairs();
+    }
+
     public WebRoute route() {
         return service.route();
     }
@@ -87,6 +124,7 @@ public final class WebFeature implements Feature {
 
     @Override
     public void close() {
+        port.close();
         gateway.close();
         service.close();
         certificates.close();

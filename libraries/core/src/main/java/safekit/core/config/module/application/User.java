@@ -67,6 +67,11 @@ public record User(
         return Stream.concat(words(REPLACES).stream(), services().stream()).toList();
     }
 
+    /** Whether a load balancer or a monitor asks the module's health probe. */
+    public boolean isProbed() {
+        return words("HEALTH_PROBE").equals(List.of("yes"));
+    }
+
     /** Whether the application depends on none of the node's packages, accounts and files. */
     public boolean isSelfContained() {
         return words(SELF_CONTAINED).equals(List.of("yes"));

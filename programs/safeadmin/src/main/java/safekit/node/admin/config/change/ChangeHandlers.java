@@ -24,7 +24,6 @@ import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ChangeOperations;
 import safekit.api.catalog.InitOperations;
-import safekit.api.catalog.UpgradeOperations;
 import safekit.api.control.ChangePlan;
 import safekit.api.control.Interruption;
 import safekit.core.config.IpAddress;
@@ -48,6 +47,7 @@ import safekit.node.admin.config.local.NewDirectory;
 import safekit.node.admin.control.NodeControl;
 import safekit.node.admin.data.ModuleDataHandlers;
 import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.Repair;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
@@ -73,9 +73,7 @@ public final class ChangeHandlers {
 
     public void register(Handlers handlers) {
         handlers.add(ChangeOperations.APPLY, this::apply);
-        handlers.add(ChangeOperations.UPDATE, this::update);
-        handlers.addAction(
-                UpgradeOperations.UPGRADE_REPAIR, new ScriptRepair(context, origins)::run);
+        handlers.add(ChangeOperations.UPDATE, call -> update(call, false));
         board.addSource("the templates", origins::notices);
         handlers.add(ChangeOperations.SET_VIP, this::setVip);
         handlers.add(ChangeOperations.SET_MACRO, this::setMacro);
@@ -139,7 +137,14 @@ public final class ChangeHandlers {
         return run(null, call);
     }
 
-    private ChangePlan update(Call call) throws IOException, CommandFailed {
+    public List<Repair> repairs(Call call) throws IOException, CommandFailed {
+        return new ModuleRepairs(context, origins, this).find(call);
+    }
+
+    /**
+     * @param avoidsRestart whether new scripts alone are no reason to restart the application
+     */
+    ChangePlan update(Call call, boolean avoidsRestart) throws IOException, CommandFailed {
         ModuleHome module = context.configured(call);
         Path record = module.userVar().resolve("template.undo");
         boolean undo = call.has(ChangeOperations.UNDO);
@@ -178,7 +183,7 @@ public final class ChangeHandlers {
             return ChangePlan.unchanged(call.module());
         }
         requireDurability(update, call);
-        boolean isLive = !undo && isLiveRepair(module, next.template(), choices);
+        boolean isLive = avoidsRestart || (!undo && isLiveRepair(module, next.template(), choices));
         String summary =
                 undo ? "The last update is undone." : summary(wanted, active(call), isLive);
         if (call.has(Common.DRY_RUN)) {

@@ -33,7 +33,7 @@ public final class TemplateOrigins {
     private static final String START = "bin/start_prim";
     private static final Pattern LISTENS_EVERYWHERE =
             Pattern.compile("(listen_addresses|bind-address)='?\\*");
-    private static final String ALL_ADDRESSES = "conf/listen-on-all-addresses";
+    static final String ALL_ADDRESSES = "conf/listen-on-all-addresses";
     private static final String ALL_ADDRESSES_NOTE =
             "While this file exists, the database listens on all addresses: see applications.md in the manual.\n";
 
@@ -166,11 +166,13 @@ public final class TemplateOrigins {
         return notices;
     }
 
-    List<String> unsafeModules() throws IOException {
-        return notices().stream()
-                .filter(each -> each.code() == ProblemCode.UNSAFE_SCRIPT)
-                .map(Problem::module)
-                .toList();
+    /** Whether a script differs from the template's version from which it was made. */
+    boolean hasEditedScripts(ModuleHome module) throws IOException {
+        TemplateFiles origin = origin(module.active()).orElseThrow();
+        List<String> scripts =
+                origin.files().keySet().stream().filter(each -> each.startsWith("bin/")).toList();
+        TemplateFiles own = read(module.active(), scripts);
+        return scripts.stream().anyMatch(each -> !own.text(each).equals(origin.text(each)));
     }
 
     private List<Problem> noticesOf(String name) throws IOException {

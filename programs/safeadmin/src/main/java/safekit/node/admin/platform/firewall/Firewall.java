@@ -7,13 +7,17 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
 import safekit.core.config.cluster.PeerSources;
+import safekit.core.web.PortDemand;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.file.DurableFile;
 import safekit.linux.process.Program;
@@ -26,9 +30,10 @@ import safekit.node.web.PublicPages;
  * Opens the ports that this node needs. It stores them in the files that the head of {@code
  * firewallcfg} describes, and runs that script. A failure is a warning and stops no command.
  *
- * <p>The rules are <em>automatic</em> if a firewall was active when the node was first set up.
- * After {@code firewallcfg add}, all ports are open to every address instead. Otherwise the
- * firewall is left alone, because an existing cluster's administrator has written its rules.
+ * <p>The rules are <em>automatic</em> if a firewall was active when the node was first set up, and
+ * after {@code firewallcfg add}. After {@code firewallcfg open}, all ports are open to every
+ * address instead. Otherwise the firewall is left alone, because an existing cluster's
+ * administrator has written its rules.
  */
 public record Firewall(Home home) {
     private static final System.Logger LOG = System.getLogger(Firewall.class.getName());
@@ -153,6 +158,36 @@ public record Firewall(Home home) {
      */
     public void setWebPort(@Nullable Integer port) throws IOException {
         setPort("web", port);
+    }
+
+    /**
+     * Admits every address to port 9010 if a module says so, or {@code firewallcfg add} has run.
+     */
+    public void setProbePort(PortDemand demand) throws IOException {
+        boolean added = Files.exists(file("added")) || Files.exists(file("node"));
+        boolean open = demand == PortDemand.DECLARED || (added && demand == PortDemand.POSSIBLE);
+        setPort("probe", open ? PublicPages.PORT : null);
+    }
+
+    /**
+     * Whether {@code firewallcfg add} of an earlier release admits more than this cluster needs.
+     */
+    public boolean isOpenFromEarlierRelease(Cluster cluster) {
+        return Files.exists(file("node"))
+                && !Files.exists(file("open"))
+                && !sources(cluster).contains(PeerSources.ANY);
+    }
+
+    /** Makes those rules automatic. The web service's port and a probe's stay open. */
+    public void limitTo(Cluster cluster) throws IOException, CommandFailed {
+        boolean _ = store("peers", new TreeSet<>(sources(cluster)));
+        boolean _ = store("cluster", new TreeSet<>(ports(cluster)));
+        DurableFile.write(file("added"), "");
+        Files.deleteIfExists(file("node"));
+        var warnings = new ArrayList<String>();
+        if (!run(warnings::add, "restore")) {
+            throw new CommandFailed(Code.FAILED, String.join("; ", warnings));
+        }
     }
 
     /** Reports what {@link #setWebPort} has opened. */

@@ -2,9 +2,11 @@ package safekit.node.admin.platform.link;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
+import safekit.core.config.IpAddress;
 import safekit.core.protocol.wire.ClusterKey;
 import safekit.node.cluster.Cluster;
 import safekit.node.local.Answer;
@@ -55,6 +57,11 @@ public final class LinkListener implements AutoCloseable {
         var invitation = new Invitation(here, validity);
         server = new LinkServer(Invitation.PORT, Invitation.key(invitation.code()), invitation);
         return invitation.code();
+    }
+
+    /** The addresses from which other nodes have connected, as this node sees them. */
+    public synchronized Set<IpAddress> callers() {
+        return server == null ? Set.of() : server.callers();
     }
 
     @Override

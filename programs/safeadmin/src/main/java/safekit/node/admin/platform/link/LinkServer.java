@@ -7,12 +7,15 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import safekit.api.Operation.Trait;
 import safekit.api.catalog.Catalog;
+import safekit.core.config.IpAddress;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.wire.ClusterKey;
@@ -22,6 +25,7 @@ import safekit.linux.concurrent.Threads;
 import safekit.node.local.Answer;
 import safekit.node.local.LinkConnection;
 import safekit.node.local.RequestLoop;
+import safekit.node.socket.HostNames;
 
 /**
  * Answers the daemons of the other nodes, on the port of the cluster. It accepts only callers that
@@ -54,6 +58,7 @@ public final class LinkServer implements AutoCloseable {
     private final Answer.Handler handler;
     private final Semaphore free = new Semaphore(MAX_SERVED);
     private final PendingCallers pending = new PendingCallers(MAX_PENDING);
+    private final Set<IpAddress> callers = ConcurrentHashMap.newKeySet();
     private final Duration toAuthenticate;
     private volatile boolean closed;
     private final ServerSocketChannel listener;
@@ -140,6 +145,9 @@ public final class LinkServer implements AutoCloseable {
         long connected = System.nanoTime();
         try (socket;
                 LinkConnection connection = LinkConnection.answer(socket, key, toAuthenticate)) {
+            if (socket.getRemoteAddress() instanceof InetSocketAddress caller) {
+                callers.add(HostNames.literal(caller.getAddress()));
+            }
             if (pending.remove(socket) && free.tryAcquire()) {
                 var counted = new AtomicBoolean(true);
                 try {
@@ -181,6 +189,11 @@ public final class LinkServer implements AutoCloseable {
                     return answerInTime(request, connected, answer);
                 },
                 () -> closed);
+    }
+
+    /** The source addresses of the authenticated callers so far. */
+    Set<IpAddress> callers() {
+        return Set.copyOf(callers);
     }
 
     /** The port on which this server listens; -1 before it does. */

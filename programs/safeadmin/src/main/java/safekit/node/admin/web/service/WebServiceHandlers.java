@@ -21,7 +21,8 @@ public record WebServiceHandlers(
         Accounts accounts,
         SharedEntries entries,
         Certificates certificates,
-        ClusterCommands clusters) {
+        ClusterCommands clusters,
+        Runnable adjustPublicPort) {
 
     public void register(Handlers handlers) {
         handlers.add(WebOperations.CONFIGURE, this::configure);
@@ -79,6 +80,7 @@ public record WebServiceHandlers(
         if (clusters.current() == null) {
             service.firewall().adopt(call);
         }
+        adjustPublicPort.run();
         service.ensureRunning(call);
         service.firewall().reportWebPort(call);
         return status();
@@ -102,6 +104,7 @@ public record WebServiceHandlers(
         accounts.reload();
         entries.distribute(call);
         certificates.refresh();
+        adjustPublicPort.run();
         service.restart(call);
         return status();
     }

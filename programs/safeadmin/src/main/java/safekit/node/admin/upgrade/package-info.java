@@ -1,0 +1,4 @@
+/**
+ * The last step of {@code safekit upgrade run}, which brings safer defaults to existing set-ups.
+ */
+package safekit.node.admin.upgrade;
