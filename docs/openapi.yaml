@@ -8306,7 +8306,7 @@ paths:
       tags:
       - cluster
       summary: Apply the cluster configuration on this node
-      description: An XML file gets a new cluster key, whereas the cluster.zip of another node contains that node's key. The command is refused if a running module could not continue.
+      description: An XML file keeps this node's cluster key, or gets a new one if there is none. The cluster.zip of another node contains that node's key. The command is refused if a running module could not continue.
       x-role: Admin
       x-operation: cluster config
       x-command: safekit cluster config
@@ -8703,6 +8703,147 @@ paths:
         description: A retry with this key returns the same job
         schema:
           type: string
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /cluster/restrict:
+    post:
+      operationId: postClusterRestrict
+      tags:
+      - cluster
+      summary: Take the cluster key and the credentials from an arbiter or a replica
+      description: The node can then no longer run commands on the others. They get a new cluster key, and their modules keep running.
+      x-role: Admin
+      x-operation: cluster restrict
+      x-command: safekit cluster restrict NODE
+      parameters:
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                lock:
+                  type: string
+                  enum:
+                  - lock
+                  - unlock
+                  description: 'Lock: refuse further changes unless they say unlock'
+                node:
+                  type: string
+                  description: A node of the cluster
+                  examples:
+                  - example
+              required:
+              - node
+              additionalProperties: false
+            example:
+              node: example
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /cluster/trust:
+    post:
+      operationId: postClusterTrust
+      tags:
+      - cluster
+      summary: Give a restricted node full access
+      description: It gets the cluster key, and is no longer restricted automatically.
+      x-role: Admin
+      x-operation: cluster trust
+      x-command: safekit cluster trust NODE
+      parameters:
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                lock:
+                  type: string
+                  enum:
+                  - lock
+                  - unlock
+                  description: 'Lock: refuse further changes unless they say unlock'
+                node:
+                  type: string
+                  description: A node of the cluster
+                  examples:
+                  - example
+                force:
+                  type: boolean
+                  description: On the restricted node itself, when all nodes with full access are lost for good
+              required:
+              - node
+              additionalProperties: false
+            example:
+              node: example
       responses:
         '200':
           description: 'With wait: the job has ended'

@@ -166,7 +166,7 @@ test_replica() {
     logged promote.log on node3 safekit replica promote --planned --yes -m db
     changes '' "${with[@]}" '{replica: {state: absent}}'
     printed 'db was skipped, because its replica is promoted'
-    logged failback.log on node3 safekit replica failback --to node1 --yes -m db
+    logged failback.log on node1 safekit replica failback --to node1 --yes -m db
     step "state: absent keeps the recovery points"
     converges "$modules" "${with[@]}" '{replica: {state: absent}}'
     expect '^[0-9]+-' on node3 ls /srv/replicas/db/points

@@ -313,6 +313,7 @@ test('the pages work while a node is down, and nodes leave the cluster', async (
   await node2.safekit('module', 'install', '-m', 'remote', 'generic/farm.safe');
   await openConsole(page, node1, '/configuration/cluster');
   // This gives node3 a cluster key of its own.
+  await node3.safekit('cluster', 'genkey');
   await node3.safekit('cluster', 'config');
   const card = page.getByRole('region', { name: 'node3' });
   await expect(card).toContainText('another cluster configuration or key');

@@ -9,6 +9,9 @@ public final class Access {
     /** Fails unless the caller may run the operation with these arguments. */
     public static void check(Caller caller, Arguments<?> arguments) throws CommandFailed {
         Operation<?> operation = arguments.operation();
+        if (caller.origin() == Caller.Origin.RESTRICTED) {
+            checkRestricted(caller, arguments);
+        }
         if (!caller.role().includes(operation.role())) {
             throw forbidden(
                             "%s needs the role %s"
@@ -21,6 +24,23 @@ public final class Access {
         if (arguments.has(Common.NODES) && operation.is(Trait.THIS_NODE_ONLY)) {
             throw CommandFailed.invalid(operation.name() + " is for one node")
                     .advise("%s, without -H", "safekit " + operation.name());
+        }
+    }
+
+    private static void checkRestricted(Caller caller, Arguments<?> arguments)
+            throws CommandFailed {
+        Operation<?> operation = arguments.operation();
+        if (!caller.role().includes(operation.role())
+                || operation.is(Trait.PLUMBING)
+                || arguments.has(Common.NODES)
+                || operation.parameters().stream()
+                        .anyMatch(each ->
+                                each.type() == Parameter.Type.PATH && arguments.has(each))) {
+            throw forbidden(
+                            "%s may not run %s on another node"
+                                    .formatted(caller.user(), operation.name()))
+                    .because("it is a restricted node")
+                    .advise("run the command on a node with full access");
         }
     }
 

@@ -11,6 +11,8 @@ public record Caller(String user, Role role, Origin origin) {
         LOCAL,
         /** The safeadmin of a cluster node, which has authorized its own caller. */
         NODE,
+        /** The safeadmin of a restricted node, which may be hostile. The user is that node. */
+        RESTRICTED,
         /** A network client, which has no account and no files on this machine. */
         WEB
     }
@@ -27,6 +29,6 @@ public record Caller(String user, Role role, Origin origin) {
 
     /** Whether the caller is the Unix user root of a cluster node. */
     public boolean isRoot() {
-        return origin != Origin.WEB && user.equals("root");
+        return (origin == Origin.LOCAL || origin == Origin.NODE) && user.equals("root");
     }
 }

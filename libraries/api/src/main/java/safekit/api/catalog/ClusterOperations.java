@@ -52,6 +52,18 @@ public final class ClusterOperations {
                     .asWord("name")
                     .described("its name in the cluster; by default its host name");
 
+    public static final Parameter<String> NODE =
+            Parameter.text("node")
+                    .asWord("NODE")
+                    .required()
+                    .suggesting(Parameter.Suggestions.NODES)
+                    .described("a node of the cluster");
+    public static final Parameter<Boolean> ALONE =
+            Parameter.flag("force")
+                    .asOption("--force")
+                    .described(
+                            "on the restricted node itself, when all nodes with full access are lost for good");
+
     public static final Parameter<byte[]> CONTENT =
             Parameter.bytes("content").described("the text of a cluster.xml, at most 512 KiB");
 
@@ -99,7 +111,7 @@ public final class ClusterOperations {
             SUBJECT.action("cluster config", Role.ADMIN)
                     .summary("apply the cluster configuration on this node")
                     .description(
-                            "An XML file gets a new cluster key, whereas the cluster.zip of another node contains that node's key. The command is refused if a running module could not continue.")
+                            "An XML file keeps this node's cluster key, or gets a new one if there is none. The cluster.zip of another node contains that node's key. The command is refused if a running module could not continue.")
                     .with(LOCK, FILE, STOP_MODULES)
                     .withAuthor()
                     .example(
@@ -191,6 +203,35 @@ public final class ClusterOperations {
                             "It writes a cluster.zip without a key, which takes effect when it is applied.")
                     .withAuthor()
                     .example("safekit cluster delkey", "prepare a cluster without encryption")
+                    .add();
+
+    public static final Operation<Done> RESTRICT =
+            SUBJECT.action("cluster restrict", Role.ADMIN)
+                    .summary(
+                            "take the cluster key and the credentials from an arbiter or a replica")
+                    .description(
+                            "The node can then no longer run commands on the others. They get a new cluster key, and their modules keep running.")
+                    .with(LOCK, NODE)
+                    .is(Trait.THIS_NODE_ONLY)
+                    .example(
+                            "safekit cluster restrict node3",
+                            "leave node3 only the keys that it needs")
+                    .add();
+    public static final Operation<Done> TRUST =
+            SUBJECT.action("cluster trust", Role.ADMIN)
+                    .summary("give a restricted node full access")
+                    .description(
+                            "It gets the cluster key, and is no longer restricted automatically.")
+                    .with(LOCK, NODE, ALONE)
+                    .is(Trait.THIS_NODE_ONLY)
+                    .example("safekit cluster trust node3", "let node3 run mirrors and farms")
+                    .add();
+
+    /** A failure is only a warning, because the command that asks for it can do without. */
+    public static final Operation<Done> RESTRICT_UNUSED =
+            SUBJECT.unauditedPeerAction("cluster restrict-unused")
+                    .summary("restrict this arbiter or replica unless it needs full access")
+                    .with(NODE)
                     .add();
 
     public static final Operation<ClusterReceipt> RECEIVE =

@@ -266,6 +266,7 @@ final class VocabularyTables {
             cluster/lans/lan@command|`on`, `off`|off||commands for other nodes try this lan first. Allowed on one lan only, which must list every node
             cluster/lans/lan@name|name|required||the name that modules refer to: `<heartbeat name="default"/>`
             cluster/lans/lan/node||||one for each server; a cluster needs at least one
+            cluster/lans/lan/node@access|`full`, `restricted`|||set by `safekit cluster restrict` and `cluster trust`; see restricted nodes
             cluster/lans/lan/node@addr|an IPv4 address, an IPv6 address in brackets or a name|required||the address at which the other nodes reach this node
             cluster/lans/lan/node@laddr|an IPv4 or IPv6 address of a local interface|||the node's local address, if it differs from `addr` (NAT)
             cluster/lans/lan/node@name|name|required||must be the same in every lan

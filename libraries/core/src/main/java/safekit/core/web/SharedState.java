@@ -105,6 +105,11 @@ public record SharedState(
         return new SharedState(lineage, established, founder, startedMillis, changed);
     }
 
+    /** The same lineage with other entries. */
+    public SharedState withOnly(Map<String, Entry> others) {
+        return new SharedState(lineage, established, founder, startedMillis, others);
+    }
+
     /** The same entries as a new lineage that belongs to no cluster. */
     public SharedState forked(String newLineage) {
         return new SharedState(newLineage, false, NO_FOUNDER, 0, entries);

@@ -17,6 +17,8 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -125,6 +127,32 @@ public final class Bucket implements AutoCloseable {
         return true;
     }
 
+    /** A URL with which its holder can write this one object, and do nothing else. */
+    public String presignWrite(String name, Duration validity) {
+        // Only with a body does the library sign the header that says that the body is not signed.
+        return request(HttpMethod.PUT, name)
+                .requestBody("any")
+                .unsignedPayload()
+                .presignedUrl(validity.toSeconds(), TimeUnit.SECONDS)
+                .replace(";", "%3B"); // MinIO refuses a query with a bare semicolon.
+    }
+
+    /** Writes an object through a result of {@link #presignWrite}, without the credentials. */
+    public void writePresigned(String presigned, String text) throws IOException {
+        requireSuccess(
+                receive(() -> {
+                    try {
+                        return transmit(
+                                URI.create(presigned).toURL(),
+                                "PUT",
+                                Map.of("x-amz-content-sha256", "UNSIGNED-PAYLOAD"),
+                                text.getBytes(UTF_8));
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                }));
+    }
+
     public void delete(String name) throws IOException {
         Reply reply = send(request(HttpMethod.DELETE, name));
         if (!reply.isMissing()) {
@@ -137,8 +165,12 @@ public final class Bucket implements AutoCloseable {
     }
 
     private Reply send(Request request) throws IOException {
+        return receive(request::responseInputStream);
+    }
+
+    private Reply receive(Supplier<ResponseInputStream> request) throws IOException {
         while (true) {
-            try (ResponseInputStream response = request.responseInputStream()) {
+            try (ResponseInputStream response = request.get()) {
                 return new Reply(
                         response.statusCode(),
                         new String(response.readAllBytes(), UTF_8),

@@ -12,6 +12,10 @@ public record BucketAccess(
         String endpoint, String region, String proxy, String accessKey, String secretKey) {
     public static final BucketAccess DEFAULTS = new BucketAccess("", "us-east-1", "", "", "");
 
+    public BucketAccess withoutCredentials() {
+        return new BucketAccess(endpoint, region, proxy, "", "");
+    }
+
     public URI server() {
         return URI.create(
                 endpoint.isEmpty() ? "https://s3." + region + ".amazonaws.com" : endpoint);

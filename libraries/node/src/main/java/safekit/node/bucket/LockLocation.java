@@ -59,6 +59,10 @@ public record LockLocation(
         return found;
     }
 
+    public LockLocation withoutCredentials() {
+        return new LockLocation(module, url, id, access.withoutCredentials(), unquotedEtags);
+    }
+
     public String line() {
         return String.join(
                         " ",

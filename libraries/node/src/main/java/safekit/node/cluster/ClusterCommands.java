@@ -13,6 +13,7 @@ import safekit.api.Problem.Code;
 import safekit.core.config.Finding;
 import safekit.core.config.IpAddress;
 import safekit.core.config.Parsed;
+import safekit.core.config.cluster.ClusterChange;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.ClusterReader;
 import safekit.core.config.cluster.Lan;
@@ -130,8 +131,8 @@ public final class ClusterCommands {
     }
 
     /**
-     * Executes {@code cluster config [file] [lock|unlock]}. A zip contains its key; otherwise a new
-     * key is generated. Nothing changes if a check fails.
+     * Executes {@code cluster config [file] [lock|unlock]}. A zip contains its key; otherwise the
+     * cluster keeps its key. Nothing changes if a check fails.
      *
      * @param file null for the installed cluster.xml
      * @param lock {@code lock}, {@code unlock} or empty
@@ -141,7 +142,7 @@ public final class ClusterCommands {
             @Nullable Path file, String lock, Admission admission, Reporter reporter)
             throws IOException, CommandFailed {
         Prepared next = prepare(file, lock, admission, reporter);
-        byte[] key = next.key().bytes();
+        byte[] key = next.key().stored();
         files.writeXml(next.xml());
         files.writeKey(key);
         files.writeResolved(resolvedXml(next.config()));
@@ -183,25 +184,49 @@ public final class ClusterCommands {
                     .advise("to change it, repeat your command with the word unlock");
         }
         String xml;
-        byte[] key;
-        if (file != null && file.toString().endsWith(".zip")) {
+        byte[] key = null;
+        boolean isZip = file != null && file.toString().endsWith(".zip");
+        if (file != null && isZip) {
             if (!Files.isRegularFile(file)) {
                 throw new CommandFailed(Code.NOT_FOUND, "there is no file " + file);
             }
             ClusterFiles.Packed packed = ClusterFiles.readZip(file);
             xml = packed.xml();
-            key = packed.key().bytes();
+            key = packed.key().stored();
         } else {
             xml = read(file, reporter::warn);
-            key = ClusterFiles.newKey();
         }
         String name = file == null ? files.xml().toString() : file.toString();
         ClusterConfig config = parse(name, xml, reporter::warn);
         requireReachable(name, config, reporter);
         String ownNode = ClusterChecks.ownNode(config);
         ClusterChecks.unresolved(name, config).forEach(finding -> reporter.warn(finding.text()));
+        var own = new Cluster.Key(isZip ? key : keyFor(config, before)).of(ownNode, config);
+        if (own.isRestricted() && !config.restricted().contains(ownNode)) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "%s gives %s full access, but comes without the cluster key"
+                                    .formatted(name, ownNode))
+                    .advise(
+                            "on a node with full access, run %s",
+                            "safekit cluster trust " + ownNode);
+        }
         admission.admit(config, ownNode);
-        return new Prepared(xml, new Cluster.Key(key), config, ownNode);
+        return new Prepared(xml, own, config, ownNode);
+    }
+
+    /** A cluster with other nodes must not get the key of the one that this node leaves. */
+    private byte[] keyFor(ClusterConfig next, ClusterFiles.@Nullable Applied before)
+            throws IOException, CommandFailed {
+        byte[] key = files.readKey();
+        if (key != null && before != null) {
+            ClusterConfig former = parse(files.xml().toString(), before.xml(), _ -> {});
+            if (ClusterChange.of(former, next).staying().size()
+                    < Math.min(2, former.nodes().size())) {
+                key = null;
+            }
+        }
+        return key == null ? ClusterFiles.newKey() : key;
     }
 
     /**
@@ -229,7 +254,14 @@ public final class ClusterCommands {
             Bytes zip, String xml, ClusterConfig config, Cluster.Key key, boolean inEffect) {
         /** The signature that nodes have once they have applied it. */
         public String signature() {
-            return ClusterFiles.signature(xml, key.bytes());
+            return ClusterFiles.signature(xml, key.stored());
+        }
+
+        /**
+         * The cluster.zip for one node, which has the cluster key unless the node is restricted.
+         */
+        public byte[] zipFor(String node) throws IOException {
+            return ClusterFiles.zipped(xml, key.of(node, config).stored());
         }
     }
 
@@ -243,7 +275,7 @@ public final class ClusterCommands {
 
     /**
      * Checks cluster.xml and packs it with the current key, or with the one from {@code genkey}.
-     * The first configuration gets a new key.
+     * The first configuration gets a new key, and so does one that restricts another node.
      */
     public Content pack(Reporter reporter) throws IOException, CommandFailed {
         return pack(edited(reporter).xml(), reporter);
@@ -252,15 +284,51 @@ public final class ClusterCommands {
     /** Checks this text in place of cluster.xml, and packs it as {@link #pack(Reporter)} does. */
     public synchronized Content pack(String xml, Reporter reporter)
             throws IOException, CommandFailed {
+        ClusterConfig config = parse(files.xml().toString(), xml, reporter::warn);
         byte[] key = files.readKey();
+        if (current != null) {
+            current.requireFullAccess("change the cluster");
+            requireStillRestricted(current.config(), config);
+        }
         ClusterFiles.Applied applied = files.readApplied();
-        if (key == null && applied == null) {
+        if (applied == null
+                ? key == null
+                : !ClusterFiles.restricted(applied.xml()).containsAll(config.restricted())) {
             key = ClusterFiles.newKey();
         }
+        return content(xml, config, key);
+    }
+
+    /** Packs this text with a new key, for a restricted node that has lost all others. */
+    public synchronized Content packAnew(String xml) throws IOException, CommandFailed {
+        return content(xml, parse(files.xml().toString(), xml, _ -> {}), ClusterFiles.newKey());
+    }
+
+    /** A file that was written from a template must not hand out the cluster key. */
+    private void requireStillRestricted(ClusterConfig now, ClusterConfig next)
+            throws CommandFailed {
+        ClusterChange change = ClusterChange.of(now, next);
+        for (String node : now.restricted().stream().map(change::next).toList()) {
+            if (!node.isEmpty()
+                    && !next.restricted().contains(node)
+                    && !next.nodesWith(Node.Access.FULL).contains(node)) {
+                throw new CommandFailed(
+                                Code.INVALID_CONFIGURATION,
+                                "%s is restricted, but has no access attribute in %s"
+                                        .formatted(node, files.xml()))
+                        .advise(
+                                "write access=\"restricted\" in its <node>, or access=\"full\" to give it the cluster key");
+            }
+        }
+    }
+
+    private Content content(String xml, ClusterConfig config, byte @Nullable [] key)
+            throws IOException {
+        ClusterFiles.Applied applied = files.readApplied();
         return new Content(
                 Bytes.copyOf(ClusterFiles.zipped(xml, key)),
                 xml,
-                parse(files.xml().toString(), xml, reporter::warn),
+                config,
                 new Cluster.Key(key),
                 applied != null && applied.signature().equals(ClusterFiles.signature(xml, key)));
     }
@@ -308,6 +376,9 @@ public final class ClusterCommands {
      */
     public synchronized void changeKey(boolean generate, Reporter reporter)
             throws IOException, CommandFailed {
+        if (current != null) {
+            current.requireFullAccess("change the cluster key");
+        }
         String xml = read(null, reporter::warn);
         byte[] key = generate ? ClusterFiles.newKey() : null;
         files.writeKey(key);

@@ -25,10 +25,10 @@ import safekit.linux.file.FileTree;
 import safekit.node.socket.HostNames;
 
 /**
- * The files in SAFEVAR/cluster: {@code cluster.xml}, {@code cluster.key} (64 hex digits, mode
- * 0600), {@code cluster.zip} with both for the other nodes (mode 0600), {@code cluster_ip.xml}, and
- * {@code applied} (mode 0600), the cluster in effect. Changes to the first two take effect with the
- * next {@code cluster config}.
+ * The files in SAFEVAR/cluster: {@code cluster.xml}, {@code cluster.key} (64 hex digits, or 128 on
+ * a restricted node; mode 0600), {@code cluster.zip} with both for the other nodes (mode 0600),
+ * {@code cluster_ip.xml}, and {@code applied} (mode 0600), the cluster in effect. Changes to the
+ * first two take effect with the next {@code cluster config}.
  */
 public record ClusterFiles(Path directory) {
     static final int KEY_BYTES = 32;
@@ -67,7 +67,7 @@ public record ClusterFiles(Path directory) {
         }
 
         private String print() {
-            byte[] bytes = key.bytes();
+            byte[] bytes = key.stored();
             return "%s %d %d\n%s\n%s"
                     .formatted(
                             signature,
@@ -154,8 +154,10 @@ public record ClusterFiles(Path directory) {
     /** Stores the cluster durably, and keeps the previous key and configuration. */
     public void writeApplied(Applied applied) throws IOException {
         Applied before = readApplied();
-        byte[] former = before == null ? null : before.key().bytes();
-        if (before != null && former != null && !before.key().equals(applied.key())) {
+        byte[] former = before == null ? null : before.key().stored();
+        if (before != null && !restricted(before.xml()).containsAll(restricted(applied.xml()))) {
+            Files.deleteIfExists(formerKey()); // The node that is now restricted has known it.
+        } else if (before != null && former != null && !before.key().equals(applied.key())) {
             DurableFile.writePrivately(formerKey(), keyText(former));
         }
         if (before != null && !before.xml().equals(applied.xml())) {
@@ -178,9 +180,11 @@ public record ClusterFiles(Path directory) {
     }
 
     /**
-     * The signature: SHA-256 over the bytes of cluster.xml and the public fingerprint of the key.
+     * The signature: SHA-256 over the bytes of cluster.xml and the public fingerprint of the key
+     * that all nodes have.
      */
-    static String signature(String xml, byte @Nullable [] key) {
+    static String signature(String xml, byte @Nullable [] stored) {
+        byte[] key = new Cluster.Key(stored).ofMembers(!restricted(xml).isEmpty());
         MessageDigest digest = sha256();
         digest.update(xml.getBytes(StandardCharsets.UTF_8));
         if (key != null) {
@@ -189,6 +193,11 @@ public record ClusterFiles(Path directory) {
             digest.update(fingerprint.digest(key));
         }
         return HexFormat.of().formatHex(digest.digest());
+    }
+
+    static List<String> restricted(String xml) {
+        Parsed<ClusterConfig> parsed = ClusterReader.read("cluster.xml", xml);
+        return parsed.isUsable() ? parsed.usable().restricted() : List.of();
     }
 
     /** Writes cluster.zip, which another node needs to join the cluster. */
@@ -255,7 +264,7 @@ public record ClusterFiles(Path directory) {
 
     private static byte[] parseKey(String text, String source) throws IOException {
         String digits = text.trim();
-        if (!digits.matches("[0-9a-f]{64}")) {
+        if (!digits.matches("([0-9a-f]{64}){1,2}")) {
             throw new IOException(source + " is damaged, expected 64 hexadecimal digits");
         }
         return HexFormat.of().parseHex(digits);

@@ -64,7 +64,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
         ClusterConfig config = cluster.config();
         nodes = config.nodes();
         int self = cluster.ownIndex();
-        byte[] key = cluster.key().bytes();
+        byte[] key = cluster.key().ofMembers(!config.restricted().isEmpty());
         long id = Header.clusterOf(HexFormat.of().parseHex(cluster.signature()));
         setup =
                 new MembershipTransport.Setup(

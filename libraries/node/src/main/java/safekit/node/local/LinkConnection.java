@@ -14,6 +14,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.List;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
@@ -68,11 +69,13 @@ public final class LinkConnection implements MessageChannel {
     private final LinkSeal outgoing;
     private final LinkSeal incoming;
     private final Duration handshakeTimeout;
+    private final ClusterKey key;
 
     /**
      * @param limit for the whole handshake, in whatever pieces its bytes arrive
      */
-    private LinkConnection(SocketChannel socket, ClusterKey key, boolean calls, Duration limit)
+    private LinkConnection(
+            SocketChannel socket, List<ClusterKey> keys, boolean calls, Duration limit)
             throws IOException, Refused {
         Deadline deadline = Deadline.after(limit);
         handshakeTimeout = limit;
@@ -88,7 +91,9 @@ public final class LinkConnection implements MessageChannel {
         socket.register(readable, SelectionKey.OP_READ);
         socket.register(writable, SelectionKey.OP_WRITE);
         try {
-            ClusterKey agreed = handshake(key, calls, deadline);
+            Keys found = handshake(keys, calls, deadline);
+            key = found.shared();
+            ClusterKey agreed = found.agreed();
             outgoing = new LinkSeal(agreed, calls);
             incoming = new LinkSeal(agreed, !calls);
             if (calls) {
@@ -119,37 +124,49 @@ public final class LinkConnection implements MessageChannel {
             socket.close();
             throw e;
         }
-        return new LinkConnection(socket, key, true, handshakeLimit);
+        return new LinkConnection(socket, List.of(key), true, handshakeLimit);
     }
 
-    /** Answers a caller. Returns when it has shown, within the limit, that it has the same key. */
-    public static LinkConnection answer(SocketChannel socket, ClusterKey key, Duration limit)
+    /**
+     * Answers a caller. Returns when it has shown, within the limit, that it has one of the keys.
+     */
+    public static LinkConnection answer(SocketChannel socket, List<ClusterKey> keys, Duration limit)
             throws IOException, Refused {
-        return new LinkConnection(socket, key, false, limit);
+        return new LinkConnection(socket, keys, false, limit);
     }
+
+    /** The key that both ends have. */
+    public ClusterKey key() {
+        return key;
+    }
+
+    private record Keys(ClusterKey shared, ClusterKey agreed) {}
 
     /**
      * Exchanges the handshakes and returns the key of this connection. The side that is called
      * greets in any case: so the caller learns what does not fit.
      */
-    private ClusterKey handshake(ClusterKey key, boolean calls, Deadline deadline)
+    private Keys handshake(List<ClusterKey> keys, boolean calls, Deadline deadline)
             throws IOException, Refused {
         var exchange = new KeyExchange(keys());
-        byte[] ours = LinkHandshake.ours(key.id(), exchange.open()).bytes();
-        byte[] theirs;
-        if (calls) {
-            write(ByteBuffer.wrap(ours));
-            theirs = read(LinkHandshake.SIZE, deadline);
-        } else {
-            theirs = read(LinkHandshake.SIZE, deadline);
-            write(ByteBuffer.wrap(ours));
-        }
+        byte[] received = calls ? null : read(LinkHandshake.SIZE, deadline);
+        ClusterKey chosen =
+                keys.stream()
+                        .filter(each ->
+                                received != null && LinkHandshake.names(received, each.id()))
+                        .findFirst()
+                        .orElse(keys.getFirst());
+        byte[] ours = LinkHandshake.ours(chosen.id(), exchange.open()).bytes();
+        write(ByteBuffer.wrap(ours));
+        byte[] theirs = received == null ? read(LinkHandshake.SIZE, deadline) : received;
         LinkHandshake handshake = LinkHandshake.read(theirs);
-        if (handshake.key() != key.id()) {
+        if (handshake.key() != chosen.id()) {
             throw Mismatch.otherClusterKey();
         }
         byte[] shared = exchange.with(handshake.share());
-        return calls ? key.agreed(shared, ours, theirs) : key.agreed(shared, theirs, ours);
+        return new Keys(
+                chosen,
+                calls ? chosen.agreed(shared, ours, theirs) : chosen.agreed(shared, theirs, ours));
     }
 
     /** A new pair of keys, for one connection. */

@@ -26,12 +26,26 @@ public final class ReplicaWords {
      *
      * @param megabits the limit per second, or 0
      * @param keyId changes with the cluster key
+     * @param replica the node that keeps the replica, whose key is used in both directions
      */
     public record Feed(
-            String module, String address, int port, boolean compression, int megabits, int keyId) {
+            String module,
+            String address,
+            int port,
+            boolean compression,
+            int megabits,
+            int keyId,
+            String replica) {
         public String[] words() {
             return new String[] {
-                FEED, module, address, "" + port, "" + compression, "" + megabits, "" + keyId
+                FEED,
+                module,
+                address,
+                "" + port,
+                "" + compression,
+                "" + megabits,
+                "" + keyId,
+                replica
             };
         }
 
@@ -42,7 +56,8 @@ public final class ReplicaWords {
                     Integer.parseInt(words.get(3)),
                     Boolean.parseBoolean(words.get(4)),
                     Integer.parseInt(words.get(5)),
-                    Integer.parseInt(words.get(6)));
+                    Integer.parseInt(words.get(6)),
+                    words.get(7));
         }
     }
 }

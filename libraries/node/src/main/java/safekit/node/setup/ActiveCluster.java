@@ -17,6 +17,7 @@ import safekit.core.config.module.network.LanReference;
 import safekit.core.protocol.wire.ClusterKey;
 import safekit.core.protocol.wire.Header;
 import safekit.node.address.ResolvedAddresses;
+import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterFiles;
 import safekit.node.cluster.Loopback;
 import safekit.node.cluster.OwnNode;
@@ -28,9 +29,8 @@ import safekit.node.home.ModuleHome;
  * The cluster that is applied on this node, as module processes need it.
  *
  * @param id stands for its signature in the header of each message
- * @param key null when the cluster has none
  */
-public record ActiveCluster(ClusterConfig config, long id, @Nullable ClusterKey key) {
+public record ActiveCluster(ClusterConfig config, long id, Cluster.Key keys) {
     /** Reads the applied cluster. Fails with the reason when there is none or it cannot be used. */
     public static ActiveCluster read(Home home) throws IOException {
         Path file = home.cluster().resolve("cluster.xml");
@@ -38,11 +38,17 @@ public record ActiveCluster(ClusterConfig config, long id, @Nullable ClusterKey 
         if (applied == null) {
             throw new IOException("the cluster is not configured: run safekit cluster config");
         }
-        byte[] key = applied.key().bytes();
+
         return new ActiveCluster(
                 ActiveConfig.usable(file, ClusterReader.read(file.toString(), applied.xml())),
                 Header.clusterOf(HexFormat.of().parseHex(applied.signature())),
-                key == null ? null : ClusterKey.of(key));
+                applied.key());
+    }
+
+    /** The key of the modules' traffic; null when the cluster has none. */
+    public @Nullable ClusterKey key() {
+        byte[] bytes = keys.bytes();
+        return bytes == null ? null : ClusterKey.of(bytes);
     }
 
     /**
@@ -111,12 +117,13 @@ public record ActiveCluster(ClusterConfig config, long id, @Nullable ClusterKey 
                 ModuleKey.of(home, applied.key()));
     }
 
-    /** Fails if the cluster has no key. */
-    public ClusterKey requiredKey() throws IOException {
-        if (key == null) {
+    /** The key between the pair and its replica on this node. Fails if the cluster has none. */
+    public ClusterKey keyOfReplica(String node) throws IOException {
+        byte[] bytes = keys.sharedWith(node, config);
+        if (bytes == null) {
             throw new IOException(
                     "the cluster has no key: run safekit cluster genkey, then safekit -H '*' -G");
         }
-        return key;
+        return ClusterKey.of(bytes);
     }
 }

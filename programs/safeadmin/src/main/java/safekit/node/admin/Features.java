@@ -85,6 +85,7 @@ final class Features {
         health.addRisks(
                 daemon.add(new EncryptionFeature(context, board, local.conditions()))::risks);
         health.addRisks(comparisons::leftBehind);
+        health.addRisks(cluster::risks);
         var status =
                 daemon.add(new MonitoringFeature(context, board, boots, local, records)).status();
         daemon.add(new DrillFeature(context, board, boots, records, status, health));

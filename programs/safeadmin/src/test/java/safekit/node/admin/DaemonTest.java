@@ -297,12 +297,31 @@ class DaemonTest {
         assertThat(Files.getPosixFilePermissions(zip))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         TestNode.ok(node.run("cluster config", "lock=unlock"));
+        assertThat(signature(node.run("cluster confinfo").out())).isEqualTo(signature(first));
+        TestNode.ok(node.run("cluster genkey"));
+        TestNode.ok(node.run("cluster config"));
         assertThat(signature(node.run("cluster confinfo").out())).isNotEqualTo(signature(first));
         TestNode.ok(node.run("cluster config", "file=" + kept));
         assertThat(signature(node.run("cluster confinfo").out())).isEqualTo(signature(first));
         TestNode.ok(node.run("cluster deconfig"));
         refused(node.run("cluster confinfo"), "the cluster is not configured");
         assertThat(node.home.cluster().resolve("cluster.key")).doesNotExist();
+    }
+
+    @Test
+    void a_cluster_with_other_nodes_gets_another_key() throws IOException {
+        Path file = node.home.var().resolve("c.xml");
+        Path key = node.home.cluster().resolve("cluster.key");
+        String xml = TestNode.CLUSTER.formatted(TestNode.freePort());
+        Files.writeString(file, xml);
+        TestNode.ok(node.run("cluster config", "file=c.xml"));
+        String first = Files.readString(key);
+        Files.writeString(file, xml.replace("127.0.0.2", "127.0.0.9"));
+        TestNode.ok(node.run("cluster config", "file=c.xml"));
+        assertThat(key).hasContent(first);
+        Files.writeString(file, xml.replace("node2", "stranger"));
+        TestNode.ok(node.run("cluster config", "file=c.xml"));
+        assertThat(Files.readString(key)).isNotEqualTo(first);
     }
 
     @Test

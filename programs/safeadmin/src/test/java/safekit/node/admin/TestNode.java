@@ -19,6 +19,7 @@ import safekit.linux.file.FileTree;
 import safekit.node.admin.platform.Daemon;
 import safekit.node.admin.platform.proxy.Cleaner;
 import safekit.node.admin.platform.proxy.HeartbeatProxies;
+import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.admin.platform.supervision.Launcher;
 import safekit.node.admin.platform.supervision.Supervisor;
 import safekit.node.home.Home;
@@ -103,6 +104,10 @@ public final class TestNode implements AutoCloseable {
                         .replace("/repdir", directory.toString())
                         .replace("<heart>", "<heart timeout=\"" + timeout + "\">"));
         ok(run("config", "module=mirror"));
+    }
+
+    SharedEntries entries() {
+        return daemon.store;
     }
 
     Supervisor supervisor() {
@@ -229,7 +234,7 @@ public final class TestNode implements AutoCloseable {
         }
     }
 
-    private static int freePort() throws IOException {
+    static int freePort() throws IOException {
         try (var socket = new DatagramSocket()) {
             return socket.getLocalPort();
         }

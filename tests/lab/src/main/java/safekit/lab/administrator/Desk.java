@@ -123,6 +123,7 @@ final class Desk {
     private Outcome apply(Node node, Layout layout) {
         write(node.host().path(node.safevar().resolve("cluster/cluster.xml")), layout.xml(pair));
         layouts.put(node.name(), layout);
+        node.safekit("cluster", "genkey");
         return node.safekit("cluster", "config");
     }
 

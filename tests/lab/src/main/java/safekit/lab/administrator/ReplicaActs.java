@@ -116,7 +116,7 @@ final class ReplicaActs {
         situation.disturbs(0);
         situation.disturbs(1);
         type(node, "promote --planned --yes").orThrow();
-        return type(node, "failback --yes");
+        return type(node == site.node() ? pair.node1() : node, "failback --yes");
     }
 
     private static Outcome type(Node node, String words) {

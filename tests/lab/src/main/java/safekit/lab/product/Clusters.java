@@ -49,6 +49,9 @@ public final class Clusters {
         Node first = nodes.getFirst();
         Path directory = first.safevar().resolve("cluster");
         Pair.write(first.host(), directory.resolve("cluster.xml"), cluster);
+        if (Files.exists(first.host().path(directory.resolve("applied")))) {
+            first.prepare("cluster", "genkey").orThrow();
+        }
         first.prepare("cluster", "config").orThrow();
         Path made = first.host().path(directory.resolve("cluster.zip"));
         for (Node node : nodes.subList(1, nodes.size())) {

@@ -40,7 +40,7 @@ class ReplicaSafetyTest extends WithReplica {
     }
 
     private void failBack() {
-        command(replica, "failback --to node1");
+        command(node2, "failback --to node1");
         pair.converges();
         pair.nodes().forEach(node -> node.attempt("quarantine", "purge", "all", "yes"));
     }
@@ -71,7 +71,7 @@ class ReplicaSafetyTest extends WithReplica {
         command(replica, "promote --planned");
         String promoted = write(replica, "promoted");
         pair.lab().cut(new Cut(null, "node1", null, Cut.Traffic.FLOW));
-        var failback = CompletableFuture.supplyAsync(() -> attempt(replica, "failback --to node1"));
+        var failback = CompletableFuture.supplyAsync(() -> attempt(node2, "failback --to node1"));
         Await.until(
                 "node1 is ready to receive",
                 PROGRESS,
@@ -119,6 +119,10 @@ class ReplicaSafetyTest extends WithReplica {
     void a_pair_learns_of_a_promotion_through_its_bucket() {
         new BucketServer(pair.lab()).addAsArbiter(node1).orThrow();
         write(node1, "second");
+        Await.until(
+                "the replica may write to the bucket",
+                PROGRESS,
+                () -> replica.sh("grep X-Amz-Signature var/webconf/shared.json").succeeded());
         cutOffTheReplica();
         command(replica, "promote");
         pair.nodes().forEach(node -> node.becomes("STOP NotReady"));
@@ -129,16 +133,19 @@ class ReplicaSafetyTest extends WithReplica {
 
     @Test
     void a_promoted_replica_has_history_backups_and_a_store_that_grows() {
+        String setBackups =
+                "RESTIC_PASSWORD=a-rare-password safekit/safekit backup set $PWD/backups -m notes";
+        sh(node1, setBackups);
         command(replica, "promote --planned");
         String time = write(replica, "promoted");
-        sh(replica, "RESTIC_PASSWORD=secret safekit/safekit backup set $PWD/backups -m notes");
+        awaitProblem(replica, "BACKUP_WITHOUT_CREDENTIALS");
+        sh(replica, setBackups);
         sh(replica, "safekit/safekit backup now -m notes");
         write(replica, "damaged");
         assertThat(restored("--at " + time)).isEqualTo("promoted");
         sh(replica, "safekit/safekit backup restore -m notes --to old");
         assertThat(sh(replica, "cat old$PWD/replicated/file; ls old/safekit-configuration"))
                 .isEqualTo("promotedcluster.xml\nnotes.safe\n");
-        sh(replica, "safekit/safekit backup off -m notes");
 
         sh(replica, "fallocate -l 760M var-replicas/notes/filler");
         awaitProblem(node1, "REPLICA_STORE_FULL");
@@ -149,6 +156,11 @@ class ReplicaSafetyTest extends WithReplica {
                 () -> !status(node1).contains("REPLICA_STORE_FULL"));
         sh(replica, "rm var-replicas/notes/filler");
         failBack();
+        Await.until(
+                "the replica has deleted the password",
+                PROGRESS,
+                () -> !replica.sh("grep -r a-rare-password var/webconf").succeeded());
+        sh(node1, "safekit/safekit backup off -m notes");
         command(node1, "remove --delete");
         command(node1, "add node3 --size 1");
     }

@@ -63,7 +63,8 @@ class ReplicaTest extends WithReplica {
             there.awaitProgress(PROGRESS);
             pair.lab().heal();
             pair.nodes().forEach(node -> node.becomes("STOP NotReady"));
-            command(replica, "failback --to node1");
+            assertThat(attempt(replica, "failback").exit()).isOne();
+            command(node2, "failback --to node1");
             assertThat(pair.verify(there).lost()).isEmpty();
         }
         assertThat(content(node1)).isEqualTo("first");
@@ -81,7 +82,7 @@ class ReplicaTest extends WithReplica {
         command(replica, "promote");
         sh(replica, "printf promoted >replicated/file");
         node2.boot();
-        command(replica, "failback");
+        command(node2, "failback");
         reconnectOutdatedNode1();
     }
 
@@ -93,7 +94,7 @@ class ReplicaTest extends WithReplica {
         write(node2, "second");
         command(replica, "promote --planned");
         sh(replica, "printf promoted >replicated/file");
-        command(replica, "failback");
+        command(node2, "failback");
         reconnectOutdatedNode1();
     }
 
@@ -102,12 +103,12 @@ class ReplicaTest extends WithReplica {
         node2.host().powerOff();
         node1.becomes("ALONE Ready");
         command(replica, "promote --planned");
-        command(replica, "failback");
+        command(node1, "failback");
         write(node1, "second");
         command(replica, "promote --planned");
         sh(replica, "printf promoted >replicated/file");
         node2.boot();
-        command(replica, "failback --to node2");
+        command(node1, "failback --to node2");
         pair.converges();
         assertThat(node2.state()).isEqualTo("PRIM Ready");
         assertThat(content(node2)).isEqualTo("promoted");

@@ -274,10 +274,10 @@ class RunningConfigTest extends OnTwoNodes {
         node2.start().becomes("SECOND Ready");
     }
 
-    /** `cluster config` makes a key of its own on each node on which it gets the XML file. */
     @Test
     void prim_is_refused_beside_a_primary_with_another_key_of_the_cluster() {
         pair.firstAlone();
+        node2.safekit("cluster", "genkey").orThrow();
         node2.safekit("cluster", "config").orThrow();
         Outcome refused = node2.attempt("prim");
         assertThat(refused.exit()).isEqualTo(1);

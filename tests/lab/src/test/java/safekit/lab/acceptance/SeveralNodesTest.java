@@ -117,7 +117,7 @@ class SeveralNodesTest extends OnTwoNodes {
         for (String command : new String[] {"config", "genkey"}) {
             Outcome refused = everywhere(node1, "cluster", command);
             assertThat(refused.exit()).isEqualTo(1);
-            assertThat(refused.err()).contains("each would get a key of its own", " -G");
+            assertThat(refused.err()).contains("is for one node", " -G");
         }
         assertThat(pair.nodes().stream().map(Clusters::applied).toList()).isEqualTo(before);
     }

@@ -68,6 +68,7 @@ class SplitBrainTest extends OnTwoNodes {
         clientSendsTo(node2);
         node2.sh("echo rival > replicated/rival2").orThrow();
         pair.mark();
+        node2.safekit("cluster", "genkey").orThrow();
         node2.safekit("cluster", "config").orThrow();
         node2.loggedVerbosely("The new cluster configuration is in use");
 

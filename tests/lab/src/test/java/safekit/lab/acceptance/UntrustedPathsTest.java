@@ -386,7 +386,7 @@ class UntrustedPathsTest {
     @Order(10)
     void the_failback_works_once_the_link_is_gone() {
         sh(replica, "echo promoted >home/app/data/file");
-        safekit(replica, "replica failback --yes --to node1").orThrow();
+        safekit(node2, "replica failback --yes --to node1").orThrow();
 
         assertThat(sh(node1, "cat home/app/data/file")).isEqualTo("promoted\n");
     }

@@ -39,6 +39,21 @@ public record ClusterConfig(
         return List.copyOf(names);
     }
 
+    /** The nodes that have this access in any lan, in the order of the cluster. */
+    public List<String> nodesWith(Node.Access access) {
+        return nodes().stream()
+                .filter(name ->
+                        lans.stream()
+                                .map(lan -> lan.node(name))
+                                .anyMatch(node -> node != null && node.access() == access))
+                .toList();
+    }
+
+    /** The nodes that lack the cluster key. */
+    public List<String> restricted() {
+        return nodesWith(Node.Access.RESTRICTED);
+    }
+
     /** The lan with this name, or null. */
     public @Nullable Lan lan(String name) {
         for (Lan lan : lans) {

@@ -64,7 +64,8 @@ public final class ClusterReader {
 
     private static Node node(ElementReader reader) {
         Names.check(reader, "name");
-        return reader.as(Node.class)
+        var settings = reader.as(Node.class);
+        return (reader.has("access") ? settings : settings.set("access", null))
                 .parse("addr", text -> address(reader, text))
                 .parse("laddr", text -> localAddress(reader, text))
                 .read();

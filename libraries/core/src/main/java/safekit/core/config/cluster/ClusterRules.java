@@ -27,6 +27,7 @@ record ClusterRules(ClusterConfig config, List<String> nodes, Findings findings)
         rules.limits();
         rules.lanNames();
         rules.commandLan();
+        rules.access();
         for (Lan lan : config.lans()) {
             rules.lan(lan);
             if (lan.nodes().size() <= NODES_MAX) { // It compares all pairs of nodes.
@@ -92,6 +93,16 @@ record ClusterRules(ClusterConfig config, List<String> nodes, Findings findings)
                                 + earlier.source().of("name"),
                         "rename one of them");
             }
+        }
+    }
+
+    private void access() {
+        if (!nodes.isEmpty() && config.restricted().containsAll(nodes)) {
+            findings.error(
+                    config.source().at(),
+                    "all nodes are restricted",
+                    "only a node with full access can change the cluster",
+                    "keep access=\"restricted\" only for arbiters and replicas");
         }
     }
 

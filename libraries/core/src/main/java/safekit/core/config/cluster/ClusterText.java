@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
 import safekit.core.config.IpAddress;
 import safekit.core.config.Position;
@@ -78,6 +79,32 @@ public final class ClusterText {
         insertions.sort(Comparator.comparingInt(Insertion::at).reversed());
         var text = new StringBuilder(xml);
         insertions.forEach(each -> text.insert(each.at(), each.text()));
+        return text.toString();
+    }
+
+    /**
+     * Sets the access of a node in each lan.
+     *
+     * @param config what the text says
+     * @param access null removes the attribute
+     */
+    public static String withAccess(
+            String xml, ClusterConfig config, String node, Node.@Nullable Access access) {
+        String attribute = access == null ? "" : " access=\"%s\"".formatted(access.word());
+        var text = new StringBuilder(xml);
+        for (Lan lan : config.lans().reversed()) {
+            Node entry = lan.node(node);
+            if (entry != null) {
+                int begin = offset(xml, entry.source().at());
+                int end = end(xml, begin);
+                text.replace(
+                        begin,
+                        end,
+                        xml.substring(begin, end)
+                                .replaceFirst("\\s+access\\s*=\\s*(\"[^\"]*\"|'[^']*')", "")
+                                .replaceFirst("\\s*/?>", attribute + "$0"));
+            }
+        }
         return text.toString();
     }
 

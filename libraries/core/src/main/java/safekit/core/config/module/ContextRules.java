@@ -73,6 +73,17 @@ final class ContextRules {
                     "the cluster has one",
                     "add a node to the cluster, or write mode=\"light\"");
         }
+        // A promoted replica is a mirror without a second node.
+        if (config.mode() != Mode.LIGHT
+                && cluster.restricted().contains(context.ownNode())
+                && !context.moduleName().endsWith("-replica")) {
+            findings.error(
+                    config.service().source().of("mode"),
+                    "a %s module cannot run on %s"
+                            .formatted(config.mode().word(), context.ownNode()),
+                    "that node is restricted, so it lacks the cluster key",
+                    "on another node, run safekit cluster trust " + context.ownNode());
+        }
         if (config.vip() != null) {
             for (Group group : config.vip().groups()) {
                 for (Group.Host host : group.hosts()) {

@@ -11,7 +11,7 @@ import safekit.core.web.SharedState.Entry;
  * were set up separately meet, only one keeps its web accounts, but both keep their targets.
  */
 public final class SharedTargets {
-    private static final String PREFIX = "notification/";
+    public static final String PREFIX = "notification/";
 
     public static final String ENABLED = PREFIX + "enabled";
     public static final String TARGET = PREFIX + "target/";

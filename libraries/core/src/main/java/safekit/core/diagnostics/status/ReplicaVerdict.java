@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Problem;
@@ -90,6 +91,7 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
      */
     void correct(
             String self,
+            List<Member> members,
             List<ReplicaVerdict> all,
             List<Verdict.Line> lines,
             List<Problem> problems) {
@@ -97,6 +99,7 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
         if (promotion != null) {
             correctMoved(
                     promotion,
+                    nodeOfPair(members),
                     all.stream()
                                     .filter(each ->
                                             each.promotion() != null
@@ -140,8 +143,24 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
         }
     }
 
+    /** Where a failback is started: a restricted replica may not overwrite the pair by itself. */
+    private String nodeOfPair(List<Member> members) {
+        List<Member> others =
+                members.stream().filter(each -> !each.node().equals(plan.node())).toList();
+        return Stream.concat(
+                        others.stream().filter(each -> each.condition(plan.module()).isPresent()),
+                        others.stream().filter(Member::isSilent))
+                .map(Member::node)
+                .findFirst()
+                .orElse(plan.node());
+    }
+
     private void correctMoved(
-            Promotion moved, boolean hasCompany, List<Verdict.Line> lines, List<Problem> problems) {
+            Promotion moved,
+            String pairNode,
+            boolean hasCompany,
+            List<Verdict.Line> lines,
+            List<Problem> problems) {
         String active = moved.returned() ? plan.module() : plan.siteModule();
         boolean isMoving = has(problems, plan.module(), ProblemCode.REPLICA_MOVING::equals);
         boolean isStarting =
@@ -173,8 +192,9 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
         if (isMoving) {
             return;
         }
+        Fix failback = Fix.on(pairNode, "safekit replica failback -m " + plan.module());
         if ((isDown && !isStarting) || moved.returned()) {
-            Fix onward = fix(moved.returned() ? "failback" : "promote");
+            Fix onward = moved.returned() ? failback : fix("promote");
             List<Fix> both =
                     moved.returned()
                             ? List.of(
@@ -182,7 +202,7 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
                                     Fix.on(moved.owner(), "safekit stop -m " + plan.module())
                                             .when("when.wayBack"),
                                     fix("promote"))
-                            : List.of(onward, fix("failback").when("when.wayBack"));
+                            : List.of(onward, failback.when("when.wayBack"));
             problems.add(
                     ProblemCode.REPLICA_MOVE_INTERRUPTED
                             .problem()
@@ -199,9 +219,9 @@ public record ReplicaVerdict(ReplicaPlan plan, @Nullable Promotion promotion) {
                             .fixedBy(
                                     (hasCompany
                                                     ? Fix.on(
-                                                            plan.node(),
+                                                            pairNode,
                                                             "safekit replica failback-all")
-                                                    : fix("failback"))
+                                                    : failback)
                                             .when("when.pairBack")));
         }
     }

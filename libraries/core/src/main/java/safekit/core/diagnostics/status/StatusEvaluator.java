@@ -112,7 +112,8 @@ public final class StatusEvaluator {
         evaluator.modules();
         evaluator.problems.addAll(others);
         evaluator.problems = new ArrayList<>(FullVolumes.annotate(evaluator.problems));
-        replicas.forEach(each -> each.correct(self, replicas, evaluator.lines, evaluator.problems));
+        replicas.forEach(
+                each -> each.correct(self, members, replicas, evaluator.lines, evaluator.problems));
         return Verdict.of(self, evaluator.members, evaluator.lines, evaluator.problems);
     }
 

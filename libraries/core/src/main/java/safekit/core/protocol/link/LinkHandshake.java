@@ -1,6 +1,7 @@
 package safekit.core.protocol.link;
 
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.core.protocol.bytes.Mismatch;
 import safekit.core.protocol.bytes.Reader;
@@ -41,6 +42,11 @@ public record LinkHandshake(int version, int oldest, int key, Bytes share) {
         var buffer = ByteBuffer.allocate(SIZE);
         new Writer(buffer).i32(MAGIC).u16(version).u16(oldest).i32(key).raw(share.toArray());
         return buffer.array();
+    }
+
+    /** Whether these {@link #SIZE} bytes name the key with this id, whatever their version is. */
+    public static boolean names(byte[] bytes, int key) {
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getInt(8) == key;
     }
 
     /** Reads a handshake, and refuses one of an incompatible version. */

@@ -84,6 +84,11 @@ public final class ClusterKey {
         }
     }
 
+    /** The bytes of a key for one purpose, which reveal neither this key nor one for another. */
+    public byte[] derive(String purpose) {
+        return mac(("safekit derived key\n" + purpose).getBytes(StandardCharsets.UTF_8));
+    }
+
     /** A fingerprint that identifies the key without revealing it. */
     public int id() {
         return id;

@@ -61,4 +61,21 @@ class ClusterTextTest {
         assertThat(read(ClusterText.ofTwo("a", "fd00::1", "b", "fd00::2", List.of())).nodes())
                 .containsExactly("a", "b");
     }
+
+    @Test
+    void the_access_of_a_node_is_set_replaced_and_removed_in_each_lan() {
+        String xml =
+                """
+                <cluster><lans><lan name="a"><node name="n1" addr="10.0.0.1"/><node access='full' name="n3" addr="10.0.0.3" /></lan>
+                <lan name="b"><node name="n3" addr="10.1.0.3"></node></lan></lans></cluster>
+                """;
+        String restricted =
+                ClusterText.withAccess(
+                        xml, ClusterReader.read("c", xml).usable(), "n3", Node.Access.RESTRICTED);
+        ClusterConfig config = ClusterReader.read("c", restricted).usable();
+        assertThat(config.restricted()).containsExactly("n3");
+        assertThat(config.nodesWith(Node.Access.FULL)).isEmpty();
+        assertThat(ClusterText.withAccess(restricted, config, "n3", null))
+                .isEqualTo(xml.replace(" access='full'", ""));
+    }
 }

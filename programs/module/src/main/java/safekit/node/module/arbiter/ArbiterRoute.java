@@ -48,7 +48,7 @@ public interface ArbiterRoute {
      */
     private static Endpoint find(Home home, String lanName, Node known) throws IOException {
         ActiveCluster applied = ActiveCluster.read(home);
-        ClusterKey key = applied.key();
+        ClusterKey key = applied.keys().toCall(known.name(), applied.config());
         if (key == null) {
             throw new IOException("the cluster has no key: run safekit cluster genkey");
         }

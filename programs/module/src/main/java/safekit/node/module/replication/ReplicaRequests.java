@@ -63,7 +63,9 @@ final class ReplicaRequests {
             var address = new InetSocketAddress(InetAddress.ofLiteral(next.address()), next.port());
             var replica =
                     new ReplicaAddress(
-                            next.module(), address, ActiveCluster.read(home.home()).requiredKey());
+                            next.module(),
+                            address,
+                            ActiveCluster.read(home.home()).keyOfReplica(next.replica()));
             feed.setTarget(
                     new ReplicaFeed.Target(
                             replica,

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import safekit.api.CommandFailed;
 import safekit.api.Comparison;
+import safekit.api.Done;
 import safekit.api.catalog.ArbiterOperations;
+import safekit.api.catalog.ClusterOperations;
 import safekit.api.catalog.LockOperations;
 import safekit.core.base.BucketUrl;
 import safekit.core.config.module.network.Arbiter;
@@ -112,6 +114,13 @@ public record ArbiterChange(DaemonContext context, Buckets buckets) {
         }
         var forget = LockOperations.FORGET.forModule(module);
         sessions.call(arbiter, call.request(forget));
+        Done _ =
+                context.handlers()
+                        .invoke(
+                                ClusterOperations.RESTRICT_UNUSED
+                                        .arguments()
+                                        .with(ClusterOperations.NODE, arbiter),
+                                call);
     }
 
     private ConfiguredMirror mirror(String name) throws IOException, CommandFailed {

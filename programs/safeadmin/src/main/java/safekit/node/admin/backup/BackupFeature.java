@@ -21,6 +21,7 @@ import safekit.api.catalog.CompareOperations;
 import safekit.core.base.BucketUrl;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.diagnostics.health.Fact;
+import safekit.core.diagnostics.notification.SharedTargets;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
 import safekit.core.replication.backup.RepositoryState;
@@ -59,6 +60,7 @@ public final class BackupFeature implements Feature {
         this.board = board;
         mirrors = restores.mirrors();
         store = new BackupStore(entries);
+        entries.shareWithRestricted(SharedTargets.BACKUP, new BackupShare(promoted));
         scheduled = new ScheduledBackups(mirrors, store, promoted);
 
         this.restores = restores;

@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
+import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.notification.SharedTargets;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
@@ -19,6 +20,12 @@ record BackupStore(SharedEntries entries) {
      * @param access {@link BucketAccess#DEFAULTS} unless the repository is in a bucket
      */
     public record Settings(BackupPlan plan, String password, BucketAccess access) {
+        /** The command that asks for the credentials, and keeps the other settings. */
+        String command(String module) {
+            return "safekit backup set %s -m %s"
+                    .formatted(CommandText.shellWord(plan.repository()), module);
+        }
+
         /** Hides the password. */
         @Override
         public String toString() {

@@ -2,6 +2,7 @@ package safekit.node.admin.backup;
 
 import java.io.IOException;
 import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
 import safekit.core.replication.backup.BackupProgress;
 import safekit.node.admin.restore.Mirrors;
 import safekit.node.admin.restore.PromotedCopies;
@@ -26,6 +27,14 @@ record LocalModule(String name, ModuleHome home) {
 
     Restic restic(BackupStore.Settings settings, BackupProgress progress, Reporter reporter)
             throws IOException, CommandFailed {
+        if (settings.password().isEmpty()) {
+
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "this node has no credentials for " + settings.plan().repository())
+                    .because("a restricted node does not get them")
+                    .advise("enter them with %s", settings.command(name));
+        }
         return new Restic(name, home, settings, progress, reporter);
     }
 }

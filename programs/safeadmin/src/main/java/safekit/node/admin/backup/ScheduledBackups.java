@@ -75,6 +75,16 @@ final class ScheduledBackups implements ProblemBoard.Source {
             if (site != null || mirrors.context().modules().isConfigured(module)) {
                 Restic.missing(module).ifPresent(problems::add);
             }
+            if (settings.password().isEmpty()) {
+                if (state.state().serves()) {
+                    problems.add(
+                            ProblemCode.BACKUP_WITHOUT_CREDENTIALS
+                                    .here()
+                                    .in(module)
+                                    .fixedBy(settings.command(module)));
+                }
+                continue;
+            }
             if (state.state().serves()) {
                 problems.addAll(
                         progress.problems(

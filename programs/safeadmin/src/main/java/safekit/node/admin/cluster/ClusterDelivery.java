@@ -106,7 +106,7 @@ final class ClusterDelivery {
             }
             checkLeaving(leaving);
             check(open, content);
-            leave(leaving, open, content);
+            leave(leaving, open);
             absent.forEach(this::warnOfAbsent);
             boolean byHand = content.inEffect() || options.has(ClusterOperations.STOP_MODULES);
             apply(
@@ -174,10 +174,10 @@ final class ClusterDelivery {
      * nobody else can do the same: the nodes are asked by their names in turn, so that of two
      * administrators one comes first.
      */
-    void check(Sessions open, ClusterCommands.Content content) throws CommandFailed {
+    void check(Sessions open, ClusterCommands.Content content) throws IOException, CommandFailed {
         for (Map.Entry<String, NodeSession> each : new TreeMap<>(open.all).entrySet()) {
-            if (!isDone(each, take(content).with(ClusterOperations.RESERVE, true))) {
-                release(open, content);
+            if (!isDone(each, take(content, each.getKey()).with(ClusterOperations.RESERVE, true))) {
+                release(open);
                 throw new CommandFailed(
                         Code.FAILED,
                         "%s rejects this cluster.xml: nothing is changed".formatted(each.getKey()));
@@ -185,10 +185,10 @@ final class ClusterDelivery {
         }
     }
 
-    private void release(Sessions open, ClusterCommands.Content content) {
+    private void release(Sessions open) {
         String text = Objects.requireNonNullElse(call.find(Common.COMMAND_LINE), "-G");
         Arguments<?> release =
-                take(content)
+                options.with(ClusterOperations.ZIP, new byte[] {0})
                         .with(ClusterOperations.RELEASE, true)
                         .with(Common.ROLLBACK, true)
                         .with(Common.COMMAND_LINE, text + ", abandoned");
@@ -216,10 +216,11 @@ final class ClusterDelivery {
         progress.ended(delivery);
     }
 
-    private void applyEach(Sessions open, ClusterCommands.Content content) throws CommandFailed {
+    private void applyEach(Sessions open, ClusterCommands.Content content)
+            throws IOException, CommandFailed {
         for (Map.Entry<String, NodeSession> each : open.all.entrySet()) {
-            if (!isDone(each, take(content))) {
-                release(open, content);
+            if (!isDone(each, take(content, each.getKey()))) {
+                release(open);
                 throw new CommandFailed(
                         Code.FAILED,
                         each.getKey() + " has not applied it, but the preceding nodes have");
@@ -242,12 +243,11 @@ final class ClusterDelivery {
         }
     }
 
-    private void leave(Sessions leaving, Sessions staying, ClusterCommands.Content content)
-            throws CommandFailed {
+    private void leave(Sessions leaving, Sessions staying) throws CommandFailed {
         for (Map.Entry<String, NodeSession> each : leaving.all.entrySet()) {
             if (!isDone(each, ControlOperations.SHUTDOWN.arguments())
                     || !isDone(each, ClusterOperations.DECONFIG.arguments())) {
-                release(staying, content);
+                release(staying);
                 throw new CommandFailed(
                         Code.FAILED,
                         "%s has not left the cluster, and the other nodes keep theirs"
@@ -257,8 +257,9 @@ final class ClusterDelivery {
         }
     }
 
-    private Arguments<ClusterReceipt> take(ClusterCommands.Content content) {
-        return options.with(ClusterOperations.ZIP, content.zip().toArray());
+    private Arguments<ClusterReceipt> take(ClusterCommands.Content content, String node)
+            throws IOException {
+        return options.with(ClusterOperations.ZIP, content.zipFor(node));
     }
 
     private boolean isDone(Map.Entry<String, NodeSession> node, Arguments<?> step) {

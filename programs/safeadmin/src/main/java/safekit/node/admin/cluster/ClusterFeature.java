@@ -7,6 +7,8 @@ import safekit.api.CommandFailed;
 import safekit.api.catalog.ClusterOperations;
 import safekit.core.config.IpAddress;
 import safekit.core.config.cluster.PeerSources;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.diagnostics.health.Fact;
 import safekit.linux.concurrent.PeriodicTask;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
@@ -21,6 +23,7 @@ import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterChecks;
 import safekit.node.cluster.ClusterCommands;
+import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
 
 /** Configures the cluster's nodes and networks. */
@@ -35,6 +38,8 @@ public final class ClusterFeature implements Feature {
     private final UnfinishedCluster unfinished;
     private final FirewallSources sources;
     private final PeriodicTask narrowing;
+    private final LocalClusterChange local;
+    private final NodeAccess access;
 
     public ClusterFeature(
             DaemonContext context,
@@ -53,6 +58,8 @@ public final class ClusterFeature implements Feature {
                         records,
                         context.supervisor()::running,
                         context.cluster()::current);
+        local = new LocalClusterChange(context, sources);
+        access = new NodeAccess(context, unfinished, local);
         narrowing = new PeriodicTask("firewall sources", FIREWALL_CHECK, this::narrowFirewall);
     }
 
@@ -96,7 +103,8 @@ public final class ClusterFeature implements Feature {
 
     @Override
     public void register(Handlers handlers) {
-        new ClusterHandlers(context, new LocalClusterChange(context, sources)).register(handlers);
+        new ClusterHandlers(context, local).register(handlers);
+        access.register(handlers);
         new ClusterDraftHandlers(context).register(handlers);
         new TopologyHandlers(this, context.cluster(), listener, new Firewall(context.home()))
                 .register(handlers);
@@ -109,6 +117,11 @@ public final class ClusterFeature implements Feature {
                 "the host names", () -> ClusterChecks.unresolvedNames(context.cluster().current()));
         unfinished.interrupted(); // Continues a change that the previous safeadmin did not finish.
         narrowing.start();
+    }
+
+    /** For the health check. */
+    public List<Fact> risks(ModuleHome module, ModuleConfig config) throws IOException {
+        return access.risks(module, config);
     }
 
     /**

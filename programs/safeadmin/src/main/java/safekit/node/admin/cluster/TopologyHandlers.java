@@ -36,12 +36,14 @@ record TopologyHandlers(
                                 call));
         handlers.addAction(ClusterOperations.EXPORT, this::export);
 
-        // With a key of its own, each node would be cut off from the others.
+        // With a file or a key of its own, each node would be cut off from the others.
         handlers.guardForwarding(
                 ClusterOperations.CONFIG,
                 call -> {
                     if (!call.text(ClusterOperations.FILE).endsWith(".zip")) {
-                        refuseOwnKeys(call, "safekit -H NODES -G");
+                        throw CommandFailed.invalid("cluster config is for one node")
+                                .because("with -H each would apply its own cluster.xml")
+                                .advise("use: %s", "safekit -H NODES -G");
                     }
                 });
         handlers.guardForwarding(
@@ -55,7 +57,7 @@ record TopologyHandlers(
     private static void refuseOwnKeys(Call call, String... instead) throws CommandFailed {
         throw CommandFailed.invalid(call.operation().name() + " is for one node")
                 .because("with -H each would get a key of its own")
-                .advise(instead.length == 1 ? "use: %s" : "use: %s, then %s", instead);
+                .advise("use: %s, then %s", instead);
     }
 
     private InvitationCode invite(Call call) throws IOException, CommandFailed {

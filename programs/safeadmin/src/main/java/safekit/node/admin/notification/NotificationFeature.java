@@ -8,11 +8,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.core.diagnostics.notification.DeliveryProblems;
+import safekit.core.diagnostics.notification.SharedTargets;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.Verdict;
 import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.store.RestrictedShare;
 import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.home.Home;
 import safekit.node.problem.ProblemBoard;
@@ -50,6 +52,8 @@ public final class NotificationFeature implements Feature {
         this.console = console;
         home = client.home();
         targets = new ClusterTargets(home, entries);
+        // Only an arbiter or a replica can report the loss of both nodes.
+        entries.shareWithRestricted(SharedTargets.PREFIX, RestrictedShare.READ_ONLY);
         service = new SenderService(home, client.clusters(), targets);
     }
 

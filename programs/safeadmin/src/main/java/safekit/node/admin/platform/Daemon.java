@@ -180,7 +180,7 @@ public final class Daemon implements ModuleStateProvider, AutoCloseable {
         bootStarts = new BootStarts(modules, supervisor, later, features);
 
         local = new LocalModules(modules, conditions, supervisor.calls());
-        listener = new LinkListener(this::answerHere);
+        listener = new LinkListener(this::answerHere, dispatcher::restrictedEntry);
         volumes = new VolumeWatch(modules, supervisor, bootStarts, proxies);
         store = new SharedEntries(home, new Peers.Linked(cluster, members, client));
 

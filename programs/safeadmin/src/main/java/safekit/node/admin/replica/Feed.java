@@ -26,7 +26,8 @@ record Feed(Nodes nodes, ModuleHome module) {
                                 port,
                                 plan.compression(),
                                 plan.megabits(),
-                                nodes.keyId())
+                                nodes.keyId(plan),
+                                plan.node())
                         .words());
     }
 

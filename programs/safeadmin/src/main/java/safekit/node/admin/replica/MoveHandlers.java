@@ -116,7 +116,15 @@ record MoveHandlers(Site site, Moves moves) {
             throws IOException, CommandFailed {
         String node = plans.getFirst().node();
         if (!node.equals(site.nodes().own())) {
-            site.nodes().forward(node, call);
+            boolean isFailback =
+                    List.of(ReplicaOperations.FAILBACK, ReplicaOperations.FAILBACK_ALL)
+                            .contains(call.operation());
+            if (isFailback) {
+                new ReplicaAccess(site.nodes(), site.replicas())
+                        .consenting(plans, call, () -> site.nodes().forward(node, call));
+            } else {
+                site.nodes().forward(node, call);
+            }
             return;
         }
         List<String> order = plans.size() == 1 ? List.of() : startOrder(plans);

@@ -22,7 +22,6 @@ import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
 import safekit.core.diagnostics.status.MemberText;
 import safekit.core.protocol.local.Refusal;
-import safekit.core.protocol.wire.ClusterKey;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeSession;
@@ -70,10 +69,9 @@ record Nodes(DaemonContext context) {
         return HostNames.address(node(own()).ownAddress()).getHostAddress();
     }
 
-    int keyId() throws IOException, CommandFailed {
-        byte[] key = context.cluster().required().key().bytes();
-        return (key == null ? ActiveCluster.read(context.home()).requiredKey() : ClusterKey.of(key))
-                .id();
+    int keyId(ReplicaPlan plan) throws IOException, CommandFailed {
+        Cluster cluster = context.cluster().required();
+        return new ActiveCluster(cluster.config(), 0, cluster.key()).keyOfReplica(plan.node()).id();
     }
 
     /**

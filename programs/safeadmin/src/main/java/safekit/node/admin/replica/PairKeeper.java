@@ -95,6 +95,8 @@ final class PairKeeper {
         ReplicaPlan plan = replicas.find(name);
         if (plan != null && !nodes.isOnline(plan.node())) {
             askBucket(name);
+        } else if (plan != null) {
+            new BucketNotice(nodes, replicas, name).renewPermit(plan);
         }
         Obstacle obstacle = gate.update(name).orElse(null);
         if (obstacle != Obstacle.NOT_OWNER) {
@@ -302,6 +304,6 @@ final class PairKeeper {
                         promotion,
                         nodes.localAddress(),
                         nodes.port(nodes.own(), name),
-                        nodes.keyId()));
+                        nodes.keyId(promotion.plan())));
     }
 }

@@ -52,6 +52,7 @@ import safekit.node.admin.replica.store.PointStore;
 import safekit.node.admin.replica.store.StoreVolume;
 import safekit.node.admin.restore.PromotedCopies;
 import safekit.node.admin.restore.Restore;
+import safekit.node.cluster.Cluster;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
 
@@ -113,6 +114,7 @@ public final class ReplicaFeature implements Feature {
         var setup = new SetupHandlers(nodes, replicas, site.keeper(), restore.mirrors(), fitness);
         var transfer = new PointTransfer(nodes, replicas, restore);
         setup.register(handlers);
+        new ReplicaAccess(nodes, replicas).register(handlers);
         new PointDrill(site).register(handlers);
         new MoveHandlers(site, new Moves(site, board)).register(handlers);
         handlers.add(ReplicaOperations.LIST, this::list);
@@ -219,6 +221,14 @@ public final class ReplicaFeature implements Feature {
     @Override
     public void recover() throws IOException {
         site.keeper().installed().forEach(plan -> beforeModuleStart(plan.siteModule()));
+    }
+
+    @Override
+    public void beforeBootStarts(boolean isNewBoot) throws IOException {
+        Cluster cluster = nodes.context().cluster().current();
+        if (cluster != null) {
+            new ReplicaAccess(nodes, replicas).withdrawConsents(cluster.ownNode());
+        }
     }
 
     @Override

@@ -34,6 +34,9 @@ record Replicas(SharedEntries entries) {
 
     private static final int MAX_MARKS = 20;
 
+    static final String CONSENT = "consent";
+    static final String NOTICE = "notice";
+
     public record Marks(List<ReplicaStore.Mark> all) {}
 
     /** None while the entries are unreadable, which status reports. */
@@ -57,7 +60,33 @@ record Replicas(SharedEntries entries) {
     /** A promotion overrides whatever the pair has changed before it learned of it. */
     @Nullable ReplicaPlan find(String module) throws IOException {
         Promotion promotion = promotion(module);
-        return promotion != null ? promotion.plan() : read(ReplicaPlan.class, module, "plan");
+        return promotion != null ? promotion.plan() : configured(module);
+    }
+
+    /** The plan as the pair has set it. */
+    @Nullable ReplicaPlan configured(String module) throws IOException {
+        return read(ReplicaPlan.class, module, "plan");
+    }
+
+    boolean wasConfigured(String module) throws IOException {
+        return entries.entry(key(module, "plan")) != null;
+    }
+
+    /** The node on which a failback was started, while it runs. */
+    @Nullable String consent(String module) throws IOException {
+        return entries.all().get(key(module, CONSENT));
+    }
+
+    void setConsent(String module, @Nullable String node) throws IOException {
+        entries.put(key(module, CONSENT), node);
+    }
+
+    BucketNotice.@Nullable Permit permit(String module) throws IOException {
+        return read(BucketNotice.Permit.class, module, NOTICE);
+    }
+
+    void setPermit(String module, BucketNotice.@Nullable Permit permit) throws IOException {
+        entries.put(key(module, NOTICE), permit == null ? null : Json.write(permit));
     }
 
     ReplicaPlan required(String module) throws IOException, CommandFailed {
@@ -87,7 +116,8 @@ record Replicas(SharedEntries entries) {
     void setPlan(String module, @Nullable ReplicaPlan plan) throws IOException {
         entries.put(key(module, "plan"), plan == null ? null : Json.write(plan));
         if (plan == null) {
-            for (String name : List.of("options", "drill", "scrub", "marks", "mount")) {
+            for (String name :
+                    List.of("options", "drill", "scrub", "marks", "mount", CONSENT, NOTICE)) {
                 entries.put(key(module, name), null);
             }
         }
@@ -200,7 +230,11 @@ record Replicas(SharedEntries entries) {
     /** Fails while the entries are unreadable, because a promotion must never seem to be over. */
     private <T extends Record> @Nullable T read(Class<T> type, String module, String name)
             throws IOException {
-        String json = entries.all().get(key(module, name));
+        return parse(type, entries.all().get(key(module, name)));
+    }
+
+    static <T extends Record> @Nullable T parse(Class<T> type, @Nullable String json)
+            throws IOException {
         return json == null || json.startsWith(ENDED) ? null : Json.read(type, json);
     }
 

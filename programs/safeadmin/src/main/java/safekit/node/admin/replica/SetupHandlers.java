@@ -12,8 +12,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Done;
 import safekit.api.Parameter;
 import safekit.api.Problem.Code;
+import safekit.api.catalog.ClusterOperations;
 import safekit.api.catalog.ReplicaOperations;
 import safekit.api.replica.ReplicaStore;
 import safekit.core.config.IpAddress;
@@ -108,6 +110,16 @@ record SetupHandlers(
             call.warnWithLabel(
                     "the store has %d MiB for %d MiB of data and its history. Enlarge its volume, or repeat the command with --size"
                             .formatted(store.totalBytes() >> 20, data >> 20));
+        }
+        if (before == null) {
+            Done _ =
+                    nodes.context()
+                            .handlers()
+                            .invoke(
+                                    ClusterOperations.RESTRICT_UNUSED
+                                            .arguments()
+                                            .with(ClusterOperations.NODE, plan.node()),
+                                    call);
         }
         replicas.setPlan(module.name(), plan);
         replicas.setOptions(module.name(), options);

@@ -203,7 +203,8 @@ final class SiteKeeper {
         open.put(module, plan);
         new Firewall(nodes.context().home()).setReplicaPort(module, plan.port());
         receivers.ensure(
-                new Receivers.Order(plan, null, nodes.localAddress(), plan.port(), nodes.keyId()));
+                new Receivers.Order(
+                        plan, null, nodes.localAddress(), plan.port(), nodes.keyId(plan)));
     }
 
     /** The caller has the lock, so no recovery point is added or deleted until it releases that. */

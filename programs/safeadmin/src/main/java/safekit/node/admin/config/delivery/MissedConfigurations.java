@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -178,7 +179,8 @@ public final class MissedConfigurations {
             Cluster now = client.clusters().current();
             return now == null
                     || now.key().bytes() == null
-                    || catchUp(module, client.sessions(now, ROOT));
+                    || now.key().isRestricted()
+                    || catchUp(module, now.trustedNodes(), client.sessions(now, ROOT));
         } catch (IOException | CommandFailed e) {
             warn(module, "cannot fetch a missed configuration: " + e.getMessage());
             return false;
@@ -191,7 +193,7 @@ public final class MissedConfigurations {
         }
     }
 
-    private boolean catchUp(String module, NodeSession.Opener sessions)
+    private boolean catchUp(String module, List<String> trusted, NodeSession.Opener sessions)
             throws IOException, CommandFailed {
         var others = new HashMap<String, Long>();
         for (MemberTable table : members.others()) {
@@ -199,6 +201,7 @@ public final class MissedConfigurations {
             boolean mine = !foreign.getOrDefault(module, Set.of()).contains(number);
             others.put(table.confinfo().node(), mine ? number : 0);
         }
+        others.keySet().retainAll(trusted); // A configuration has scripts, which run as root.
         String seen = deliveries.stage(module);
         String begun = deliveries.sender(module);
         VersionState state = versions.state(module);

@@ -3,6 +3,9 @@ package safekit.node.admin.platform.link;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -16,14 +19,20 @@ import safekit.node.local.Answer;
  * invitation code while this node is in no cluster. Thread-safe.
  */
 public final class LinkListener implements AutoCloseable {
+    /** The name of a caller that has shown only the key of all members. */
+    public static final String ANY_RESTRICTED_NODE = "a restricted node";
+
     private final Answer.Handler here;
+    private final Function<String, Answer.Handler> restricted;
     private boolean inCluster;
     private @Nullable LinkServer server;
 
     /**
      * @param here runs a request on this node
+     * @param restricted does so for the restricted node with this name
      */
-    public LinkListener(Answer.Handler here) {
+    public LinkListener(Answer.Handler here, Function<String, Answer.Handler> restricted) {
+        this.restricted = restricted;
         this.here = here;
     }
 
@@ -38,7 +47,14 @@ public final class LinkListener implements AutoCloseable {
         close();
         byte[] key = to == null ? null : to.key().bytes();
         if (to != null && key != null) {
-            server = new LinkServer(to.config().port(), ClusterKey.of(key), here);
+            var handlers = new LinkedHashMap<ClusterKey, Answer.Handler>();
+            handlers.put(ClusterKey.of(key), here);
+            for (String node : to.config().restricted()) {
+                handlers.put(
+                        Objects.requireNonNull(to.key().toCall(node, to.config())),
+                        restricted.apply(to.key().isRestricted() ? ANY_RESTRICTED_NODE : node));
+            }
+            server = new LinkServer(to.config().port(), handlers);
         }
     }
 

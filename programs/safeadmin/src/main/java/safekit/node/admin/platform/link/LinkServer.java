@@ -9,6 +9,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,7 +34,7 @@ import safekit.node.socket.HostNames;
 
 /**
  * Answers the daemons of the other nodes, on the port of the cluster. It accepts only callers that
- * have the cluster key, which means root on another node.
+ * have one of its keys, and the key decides which handler they get.
  */
 public final class LinkServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LinkServer.class.getName());
@@ -54,8 +59,7 @@ public final class LinkServer implements AutoCloseable {
     private static final Duration CLOSE_CHECK = Duration.ofMillis(20);
 
     private final InetSocketAddress address;
-    private final ClusterKey key;
-    private final Answer.Handler handler;
+    private final SequencedMap<ClusterKey, Answer.Handler> handlers;
     private final Semaphore free = new Semaphore(MAX_SERVED);
     private final PendingCallers pending = new PendingCallers(MAX_PENDING);
     private final Set<IpAddress> callers = ConcurrentHashMap.newKeySet();
@@ -66,15 +70,18 @@ public final class LinkServer implements AutoCloseable {
 
     /** Begins to listen. While the port is taken, it tries again each second. */
     public LinkServer(int port, ClusterKey key, Answer.Handler handler) throws IOException {
-        this(port, key, handler, TO_AUTHENTICATE);
+        this(port, new LinkedHashMap<>(Map.of(key, handler)));
     }
 
-    LinkServer(int port, ClusterKey key, Answer.Handler handler, Duration toAuthenticate)
+    LinkServer(int port, SequencedMap<ClusterKey, Answer.Handler> handlers) throws IOException {
+        this(port, handlers, TO_AUTHENTICATE);
+    }
+
+    LinkServer(int port, SequencedMap<ClusterKey, Answer.Handler> handlers, Duration toAuthenticate)
             throws IOException {
         this.toAuthenticate = toAuthenticate;
         this.address = new InetSocketAddress(port);
-        this.key = key;
-        this.handler = handler;
+        this.handlers = handlers;
         listener = ServerSocketChannel.open();
         accepting = Threads.start("accept nodes", this::listen);
     }
@@ -125,7 +132,9 @@ public final class LinkServer implements AutoCloseable {
      * Carries the request out unless its deadline has passed: a node that stood still must not act
      * on an order that its caller has given up.
      */
-    private int answerInTime(Request request, long connected, Answer answer) throws IOException {
+    private static int answerInTime(
+            Answer.Handler handler, Request request, long connected, Answer answer)
+            throws IOException {
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - connected);
         var words = new ArrayList<String>();
         for (String word : request.arguments()) {
@@ -144,7 +153,9 @@ public final class LinkServer implements AutoCloseable {
     private void serve(SocketChannel socket) throws InterruptedException {
         long connected = System.nanoTime();
         try (socket;
-                LinkConnection connection = LinkConnection.answer(socket, key, toAuthenticate)) {
+                LinkConnection connection =
+                        LinkConnection.answer(
+                                socket, List.copyOf(handlers.keySet()), toAuthenticate)) {
             if (socket.getRemoteAddress() instanceof InetSocketAddress caller) {
                 callers.add(HostNames.literal(caller.getAddress()));
             }
@@ -176,6 +187,7 @@ public final class LinkServer implements AutoCloseable {
     private void answerRequests(LinkConnection connection, long connected, Runnable uncount)
             throws IOException, InterruptedException {
         var user = new AtomicReference<>("");
+        Answer.Handler handler = Objects.requireNonNull(handlers.get(connection.key()));
         RequestLoop.run(
                 "a node",
                 connection,
@@ -186,7 +198,7 @@ public final class LinkServer implements AutoCloseable {
                             && Catalog.is(request.arguments().getFirst(), Trait.STAYS_CONNECTED)) {
                         uncount.run();
                     }
-                    return answerInTime(request, connected, answer);
+                    return answerInTime(handler, request, connected, answer);
                 },
                 () -> closed);
     }

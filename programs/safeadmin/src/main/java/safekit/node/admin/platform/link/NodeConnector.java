@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.config.cluster.ClusterConfig;
@@ -30,23 +29,24 @@ public final class NodeConnector {
 
     private final Home home;
     private final ClusterConfig config;
-    private final ClusterKey key;
-    private final @Nullable ClusterKey formerKey;
+    private final Cluster cluster;
 
     /** Fails if the cluster has no key, because requests could not be authenticated. */
     public NodeConnector(Home home, Cluster cluster) throws CommandFailed {
         this.home = home;
-        byte[] bytes = cluster.key().bytes();
-        if (bytes == null) {
+        if (cluster.key().bytes() == null) {
             throw new CommandFailed(
                     Code.CONFLICT,
                     "the cluster has no key, so nodes accept no remote commands: run safekit cluster"
                             + " genkey and follow its instructions");
         }
         config = cluster.config();
-        key = ClusterKey.of(bytes);
-        byte[] former = cluster.formerKey().bytes();
-        formerKey = former == null ? null : ClusterKey.of(former);
+        this.cluster = cluster;
+    }
+
+    /** The key with which a node is called. */
+    ClusterKey key(String node) {
+        return Objects.requireNonNull(cluster.key().toCall(node, config));
     }
 
     /** Where a node is reached, in the order of the lans. */
@@ -85,7 +85,7 @@ public final class NodeConnector {
             try {
                 var address =
                         new InetSocketAddress(HostNames.address(there.address()), config.port());
-                return open(address, toConnect, toGreet);
+                return open(node, address, toConnect, toGreet);
             } catch (UnknownHostException e) {
                 failures.add(host + " cannot be resolved");
             } catch (IOException e) {
@@ -109,11 +109,13 @@ public final class NodeConnector {
      * Connects with the cluster's key, or else with the former one: a node that was off when the
      * key changed still has that.
      */
-    private MessageChannel open(InetSocketAddress address, Duration toConnect, Duration toGreet)
+    private MessageChannel open(
+            String node, InetSocketAddress address, Duration toConnect, Duration toGreet)
             throws IOException, Refused {
         try {
-            return LinkConnection.to(address, key, toConnect, toGreet);
+            return LinkConnection.to(address, key(node), toConnect, toGreet);
         } catch (Refused refused) {
+            ClusterKey formerKey = cluster.formerKey().toCall(node, config);
             if (refused.reason() == Refusal.Reason.WRONG_KEY && formerKey != null) {
                 return LinkConnection.to(address, formerKey, toConnect, toGreet);
             }

@@ -134,9 +134,10 @@ public interface NodeSession extends AutoCloseable {
             return node.equals(ownNode());
         }
 
-        /** Whether a node has the same addresses as one that another opener reaches. */
+        /** Whether a node has the same addresses and key as one that another opener reaches. */
         public boolean meets(String node, Opener other, String itsNode) {
-            return others.addresses(node).equals(other.others.addresses(itsNode));
+            return others.addresses(node).equals(other.others.addresses(itsNode))
+                    && others.key(node).id() == other.others.key(itsNode).id();
         }
 
         /** If the node does not answer, the failure names it. */

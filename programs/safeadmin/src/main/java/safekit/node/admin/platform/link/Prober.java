@@ -10,6 +10,7 @@ import safekit.api.cluster.NodeProbe;
 import safekit.api.cluster.NodeProbe.Outcome;
 import safekit.core.config.HostAddress;
 import safekit.core.config.IpAddress;
+import safekit.core.config.cluster.Node;
 import safekit.core.protocol.bytes.Refusal;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.local.LocalMessage.Request;
@@ -49,10 +50,13 @@ public final class Prober {
             return NodeProbe.of(Outcome.UNKNOWN_HOST, host.host() + " cannot be resolved");
         }
         String ip = resolved.toString();
-        byte[] key = cluster == null ? null : cluster.key().bytes();
+        ClusterKey key =
+                cluster == null
+                        ? null
+                        : cluster.key().toCall(nodeAt(host, cluster), cluster.config());
         if (cluster != null && key != null) {
             int port = cluster.config().port();
-            NodeProbe found = asMember(ip, port, ClusterKey.of(key));
+            NodeProbe found = asMember(ip, port, key);
             boolean mayBeInvited =
                     port == Invitation.PORT
                             ? found.outcome() == Outcome.SAFEADMIN
@@ -63,6 +67,16 @@ public final class Prober {
             }
         }
         return asInvited(ip, Invitation.PORT, code);
+    }
+
+    /** Empty if no node has this address. */
+    private static String nodeAt(HostAddress address, Cluster cluster) {
+        return cluster.config().lans().stream()
+                .flatMap(lan -> lan.nodes().stream())
+                .filter(node -> node.address().key().equals(address.key()))
+                .map(Node::name)
+                .findFirst()
+                .orElse("");
     }
 
     static NodeProbe asMember(String ip, int port, ClusterKey key) {

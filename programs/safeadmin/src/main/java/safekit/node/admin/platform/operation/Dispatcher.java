@@ -65,6 +65,29 @@ public final class Dispatcher {
         };
     }
 
+    /**
+     * Answers a restricted node. It has the role Monitor, except for the requests that a feature
+     * admits. Its user, directory and environment are ignored.
+     */
+    public Answer.Handler restrictedEntry(String node) {
+        return (request, answer) -> {
+            answer.acknowledge();
+            Role role = isAdmitted(node, request) ? Role.ADMIN : Role.MONITOR;
+            return dispatch(
+                    new Caller(node, role, Caller.Origin.RESTRICTED),
+                    new Request(node, "/", Map.of(), request.arguments()),
+                    answer);
+        };
+    }
+
+    private boolean isAdmitted(String node, Request request) {
+        try {
+            return handlers.admits(node, parse(request.arguments()));
+        } catch (IOException | CommandFailed _) {
+            return false; // The request is then refused with a reason.
+        }
+    }
+
     /** Answers a request and returns its exit code. */
     public int dispatch(Caller connected, Request request, Answer answer) {
         SystemZone.refresh();

@@ -24,6 +24,15 @@ public final class Handlers {
     private final Map<String, Handler.Action> forwardingGuards = new HashMap<>();
     private final List<Handler.Action> preconditions = new ArrayList<>();
 
+    private final Map<String, Admission> admissions = new HashMap<>();
+
+    /**
+     * Decides whether a restricted node may send a request that needs more than the role Monitor.
+     */
+    public interface Admission {
+        boolean admits(String node, Arguments<?> request) throws IOException;
+    }
+
     /** A handler of any kind. A stream emits its items and returns {@link Done}. */
     private interface Entry {
         Result run(Call call, Consumer<Result> items) throws IOException, CommandFailed;
@@ -74,6 +83,17 @@ public final class Handlers {
     /** Lets an operation be forwarded to other nodes only if this check does not fail. */
     public void guardForwarding(Operation<?> operation, Handler.Action check) {
         forwardingGuards.put(operation.name(), check);
+    }
+
+    /** Opens an operation to the restricted nodes that pass this check. */
+    public void admitRestricted(Operation<?> operation, Admission check) {
+        Check.that(
+                admissions.put(operation.name(), check) == null, "an operation has one admission");
+    }
+
+    boolean admits(String node, Arguments<?> request) throws IOException {
+        Admission check = admissions.get(request.operation().name());
+        return check != null && check.admits(node, request);
     }
 
     /** Adds a check that each requested action must pass before its job starts. */

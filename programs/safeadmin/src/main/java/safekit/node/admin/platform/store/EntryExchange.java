@@ -9,12 +9,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.protocol.local.Refusal;
 import safekit.core.web.SharedState;
 import safekit.linux.concurrent.Interrupts;
 import safekit.linux.concurrent.Threads;
+import safekit.node.admin.platform.link.LinkListener;
 import safekit.node.admin.platform.store.Peers.Members;
 import safekit.node.local.Reporter;
 
@@ -29,6 +31,7 @@ final class EntryExchange implements AutoCloseable {
 
     private final EntryStore store;
     private final Peers peers;
+    private final RestrictedEntries restricted;
     private final Runnable changed;
     private final Semaphore wakeUps = new Semaphore(0);
     private final Thread thread = Threads.unstarted("web accounts", this::run);
@@ -42,12 +45,16 @@ final class EntryExchange implements AutoCloseable {
     /** Nodes whose last answer had an earlier revision. */
     private final Set<String> outdated = ConcurrentHashMap.newKeySet();
 
+    /** Whether this node is restricted, and has changes that the others have not accepted. */
+    private volatile boolean hasOwnChanges;
+
     private volatile boolean closed;
 
     /**
      * @param changed is run after entries of another node were merged
      */
-    EntryExchange(EntryStore store, Peers peers, Runnable changed) {
+    EntryExchange(EntryStore store, Peers peers, RestrictedEntries restricted, Runnable changed) {
+        this.restricted = restricted;
         this.store = store;
         this.peers = peers;
         this.changed = changed;
@@ -91,14 +98,32 @@ final class EntryExchange implements AutoCloseable {
         }
     }
 
-    String receive(String encoded) throws IOException, CommandFailed {
+    /**
+     * @param sender the restricted node that has sent the state; null for one with full access
+     */
+    String receive(String encoded, @Nullable String sender) throws IOException, CommandFailed {
         Members members = peers.members();
         if (members.nodes().isEmpty()) {
             throw new CommandFailed(Problem.Code.CONFLICT, "the cluster is not configured");
         }
         older.clear();
-        merge(members, EntryStore.decode(encoded));
-        return EntryStore.encode(store.state());
+        merge(members, sender, EntryStore.decode(encoded));
+        return EntryStore.encode(shownTo(sender, store.state()));
+    }
+
+    private SharedState shownTo(@Nullable String restrictedNode, SharedState state)
+            throws IOException {
+        return restrictedNode == null ? state : restricted.shownTo(restrictedNode, state);
+    }
+
+    /**
+     * Null for a node with full access. Restricted nodes cannot prove their names to each other.
+     */
+    private static @Nullable String asRestricted(String node, Members members) {
+        if (!members.restricted().contains(node)) {
+            return null;
+        }
+        return members.isRestricted() ? LinkListener.ANY_RESTRICTED_NODE : node;
     }
 
     /** Returns the reason for each node that has not got the entries. */
@@ -130,6 +155,10 @@ final class EntryExchange implements AutoCloseable {
                                         .formatted(node)
                                 : "%s keeps its former web accounts and settings until it can be reached: %s"
                                         .formatted(node, reason)));
+        if (hasOwnChanges) {
+            reporter.warn(
+                    "Warning: this node is restricted, so the other nodes do not take its changes of accounts and settings. Make them on a node with full access.");
+        }
         if (!before.isEmpty() && !store.state().lineage().equals(before.lineage())) {
             reporter.warn(
                     "The web service was already set up on another node, whose accounts and settings have replaced those of this node. Run the command again.");
@@ -147,7 +176,9 @@ final class EntryExchange implements AutoCloseable {
             throws IOException {
         var failures = new LinkedHashMap<String, String>();
         for (String node : nodes) {
-            String own = EntryStore.encode(introduce(members));
+            String restrictedNode = asRestricted(node, members);
+            SharedState ours = introduce(members);
+            String own = EntryStore.encode(shownTo(restrictedNode, ours));
             SharedState theirs;
             try {
                 String answer = peers.exchange(node, own);
@@ -161,8 +192,12 @@ final class EntryExchange implements AutoCloseable {
                 failures.put(node, String.valueOf(e.getMessage()));
                 continue;
             }
-            merge(members, theirs);
-            known.put(node, theirs);
+            merge(members, restrictedNode, theirs);
+            if (restrictedNode == null) {
+                hasOwnChanges = members.isRestricted() && restricted.hasOwnSettings(ours, theirs);
+            }
+            // The states of a restricted node and another one never become equal.
+            known.put(node, restrictedNode != null || members.isRestricted() ? ours : theirs);
         }
         establishIfEverywhere(members);
         return failures;
@@ -172,11 +207,25 @@ final class EntryExchange implements AutoCloseable {
         return store.update(state -> state.introducedBy(members.nodes().indexOf(members.own())));
     }
 
-    private void merge(Members members, SharedState theirs) throws IOException {
+    private void merge(Members members, @Nullable String restrictedNode, SharedState theirs)
+            throws IOException {
         boolean differs;
         synchronized (store) {
-            SharedState _ = introduce(members);
-            differs = store.merge(theirs);
+            SharedState ours = introduce(members);
+            if (restrictedNode != null) {
+                differs =
+                        store.merge(
+                                restricted.acceptedFrom(
+                                        restrictedNode, members.own(), ours, theirs));
+            } else if (members.isRestricted()) {
+                if (!theirs.isEmpty() && !theirs.lineage().equals(ours.lineage())) {
+                    SharedState _ = store.update(state -> theirs.withOnly(state.entries()));
+                }
+                differs = store.merge(theirs);
+                differs |= store.purge(restricted, members.own());
+            } else {
+                differs = store.merge(theirs);
+            }
         }
         if (differs) {
             wake();

@@ -136,6 +136,16 @@ public final class EntryStore {
         return !next.equals(old.shared());
     }
 
+    /** Deletes what this restricted node must not have. Returns whether there was anything. */
+    synchronized boolean purge(RestrictedEntries restricted, String own) throws IOException {
+        SharedState before = state();
+        SharedState purged = restricted.purged(own, before);
+        for (Path copy : Backups.of(file)) {
+            Files.delete(copy);
+        }
+        return !update(_ -> purged).equals(before);
+    }
+
     /** Keeps the entries, but no longer as those of the cluster. */
     void leaveCluster() throws IOException {
         SharedState _ = update(state -> state.isEmpty() ? state : state.forked(newLineage()));

@@ -13,8 +13,16 @@ import safekit.node.cluster.ClusterMembers;
 /** The other nodes, as far as {@link SharedEntries} needs them. */
 public interface Peers {
     /** The nodes of the cluster in the order of cluster.xml; empty if there is no cluster. */
-    record Members(List<String> nodes, String own) {
+    record Members(List<String> nodes, String own, List<String> restricted) {
         public static final Members NONE = new Members(List.of(), "");
+
+        public Members(List<String> nodes, String own) {
+            this(nodes, own, List.of());
+        }
+
+        public boolean isRestricted() {
+            return restricted.contains(own);
+        }
 
         public List<String> others() {
             return nodes.stream().filter(node -> !node.equals(own)).toList();
@@ -39,7 +47,10 @@ public interface Peers {
             Cluster cluster = clusters.current();
             return cluster == null
                     ? Members.NONE
-                    : new Members(cluster.config().nodes(), cluster.ownNode());
+                    : new Members(
+                            cluster.config().nodes(),
+                            cluster.ownNode(),
+                            cluster.config().restricted());
         }
 
         @Override

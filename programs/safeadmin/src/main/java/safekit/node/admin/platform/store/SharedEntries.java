@@ -15,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import safekit.api.Caller;
 import safekit.api.CommandFailed;
 import safekit.api.account.EncodedEntries;
 import safekit.api.catalog.AccountOperations;
@@ -33,13 +34,14 @@ public final class SharedEntries implements AutoCloseable {
 
     private final EntryStore store;
     private final EntryExchange exchange;
+    private final RestrictedEntries restricted = new RestrictedEntries();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile @Nullable Cluster cluster;
 
     /** Contacts no node by itself before {@link #start}. */
     public SharedEntries(Home home, Peers peers) {
         store = new EntryStore(home.var().resolve("webconf/shared.json"), () -> cluster != null);
-        exchange = new EntryExchange(store, peers, this::notifyListeners);
+        exchange = new EntryExchange(store, peers, restricted, this::notifyListeners);
     }
 
     /**
@@ -143,10 +145,22 @@ public final class SharedEntries implements AutoCloseable {
         listeners.add(listener);
     }
 
+    /** Opens the entries with this prefix to restricted nodes, which see no others. */
+    public void shareWithRestricted(String prefix, RestrictedShare share) {
+        restricted.add(prefix, share);
+    }
+
     public void register(Handlers handlers) {
+        handlers.admitRestricted(AccountOperations.EXCHANGE, (_, _) -> true);
         handlers.add(
                 AccountOperations.EXCHANGE,
-                call -> new EncodedEntries(receive(call.get(AccountOperations.STATE))));
+                call ->
+                        new EncodedEntries(
+                                receive(
+                                        call.get(AccountOperations.STATE),
+                                        call.caller().origin() == Caller.Origin.RESTRICTED
+                                                ? call.caller().user()
+                                                : null)));
     }
 
     /** Call this before another node joins the cluster. */
@@ -154,9 +168,14 @@ public final class SharedEntries implements AutoCloseable {
         exchange.beforeJoin();
     }
 
-    /** Merges the encoded state of another node, and returns the result. */
-    public String receive(String state) throws IOException, CommandFailed {
-        return exchange.receive(state);
+    /**
+     * Merges the encoded state of another node, and returns the result.
+     *
+     * @param restrictedNode the sender, unless it has full access
+     */
+    public String receive(String state, @Nullable String restrictedNode)
+            throws IOException, CommandFailed {
+        return exchange.receive(state, restrictedNode);
     }
 
     /** Begins to exchange the entries with nodes that come online. */
@@ -182,6 +201,9 @@ public final class SharedEntries implements AutoCloseable {
             } else if (former != null && !continues(former, next)) {
                 // Either another cluster, or the same one with a new key and new addresses.
                 SharedState _ = store.update(SharedState::demoted);
+            }
+            if (next != null && next.key().isRestricted()) {
+                boolean _ = store.purge(restricted, next.ownNode());
             }
         } catch (IOException e) {
             LOG.log(

@@ -159,6 +159,7 @@ public final class MirrorPairs {
     /** The other live nodes that have this mirror, each with the pair that it reports. */
     private Map<String, List<String>> remotePairs(String module, Cluster applied) {
         List<String> nodes = applied.config().nodes();
+        List<String> trusted = applied.trustedNodes();
         var pairs = new TreeMap<String, List<String>>();
         for (MemberTable table : members.others()) {
             String node = table.confinfo().node();
@@ -167,8 +168,10 @@ public final class MirrorPairs {
                             .anyMatch(each ->
                                     each.name().equals(module) && each.mode() == Mode.MIRROR);
             Integer other = table.peers().get(module);
-            if (hasMirror) {
-                boolean hasPeer = other != null && other < nodes.size();
+            // A restricted node can forge any table, and must not become a peer that way.
+            if (hasMirror && trusted.contains(node)) {
+                boolean hasPeer =
+                        other != null && other < nodes.size() && trusted.contains(nodes.get(other));
                 pairs.put(
                         node,
                         hasPeer ? List.of(node, nodes.get(requireNonNull(other))) : List.of());
@@ -213,6 +216,10 @@ public final class MirrorPairs {
             throw CommandFailed.invalid(
                     "'%s' is not another node of the cluster, which has %s"
                             .formatted(peer, String.join(", ", nodes)));
+        }
+        if (!applied.trustedNodes().contains(peer)) {
+            throw new CommandFailed(Code.CONFLICT, peer + " is a restricted node")
+                    .advise("first run %s", "safekit cluster trust " + peer);
         }
         PairFile stored = PairFile.read(module);
         String previous = stored.nodes().contains(own) ? other(stored, own) : peer;

@@ -81,7 +81,9 @@ public final class ReceiverMain {
         var _ =
                 new ReplicaReceiver(
                         new ReplicaAddress(
-                                plan.module(), address, ActiveCluster.read(home).requiredKey()),
+                                plan.module(),
+                                address,
+                                ActiveCluster.read(home).keyOfReplica(plan.node())),
                         destination,
                         trace);
     }

@@ -27,6 +27,7 @@ import safekit.core.web.UserFiles.User;
 import safekit.core.web.WebConfig;
 import safekit.node.admin.platform.store.Backups;
 import safekit.node.admin.platform.store.EntryStore;
+import safekit.node.admin.platform.store.RestrictedShare;
 import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.home.Home;
 import safekit.node.problem.ProblemBoard;
@@ -55,6 +56,9 @@ public final class Accounts {
         files = new ConfFiles(home.safe().resolve("web/conf"), store);
         keys = new ApiKeys(store);
         entries.addListener(this::refresh);
+        for (String prefix : List.of("user/", "group.conf", "httpd.conf", "apikey/", "logout")) {
+            entries.shareWithRestricted(prefix, RestrictedShare.READ_ONLY);
+        }
     }
 
     /** Begins to watch the files for edits, and to report those that are broken. */

@@ -13,7 +13,9 @@ import java.net.SocketTimeoutException;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +38,8 @@ class LinkServerTest {
     private int port;
 
     private void listen(Duration toAuthenticate) throws IOException {
-        var server = new LinkServer(0, KEY, (_, _) -> EXIT, toAuthenticate);
+        var server =
+                new LinkServer(0, new LinkedHashMap<>(Map.of(KEY, (_, _) -> EXIT)), toAuthenticate);
         opened.add(server);
         while (server.port() <= 0) {
             Thread.onSpinWait();

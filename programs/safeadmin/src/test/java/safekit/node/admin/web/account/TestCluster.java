@@ -115,7 +115,7 @@ final class TestCluster implements AutoCloseable {
                 throw new CommandFailed(
                         Problem.Code.FAILED, "web exchange is not available in this version");
             }
-            String answer = other.entries.receive(state);
+            String answer = other.entries.receive(state, null);
             return other.withoutRevision ? answer.replaceFirst(",\"revision\":[0-9]+", "") : answer;
         }
 
