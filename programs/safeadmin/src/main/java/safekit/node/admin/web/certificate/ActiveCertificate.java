@@ -85,15 +85,16 @@ final class ActiveCertificate {
      * @param replaceOwn whether the administrator's files make way
      * @return their backups
      */
-    List<Path> install(Issuer.Issued issued, boolean replaceOwn) throws IOException {
+    List<Path> install(X509Certificate ca, CertifiedKey server, boolean replaceOwn)
+            throws IOException {
         List<Path> backups = List.of();
         synchronized (this) {
             CertificateFiles files = CertificateFiles.read(home);
             boolean own = files.isOwn();
             if (!own || replaceOwn) {
-                files.trust(issued.ca().certificate());
+                files.trust(ca);
                 backups = own ? files.moveToBackup() : backups;
-                files.write(issued.server());
+                files.write(server);
             }
         }
         State _ = reload();

@@ -23,6 +23,7 @@ import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.admin.web.certificate.ActiveCertificate.State;
+import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.home.Home;
 import safekit.node.local.Reporter;
@@ -49,6 +50,7 @@ public final class Certificates implements AutoCloseable {
     private final Issuer issuer;
     private final InstantSource clock;
     private final ActiveCertificate active;
+    private final RestrictedCertificates restricted;
     private final Semaphore wakeUps = new Semaphore(0);
 
     /** Held while a certificate is issued, which takes seconds. Readers never need it. */
@@ -73,6 +75,8 @@ public final class Certificates implements AutoCloseable {
         this.issuer = issuer;
         this.clock = clock;
         active = new ActiveCertificate(names.home());
+        restricted = new RestrictedCertificates(names, shared, issuer);
+        shared.shareWithRestricted(RestrictedCertificates.PREFIX, restricted);
     }
 
     public void register(Handlers handlers) {
@@ -132,6 +136,7 @@ public final class Certificates implements AutoCloseable {
      * caller distributes the shared entries.
      */
     public void setUp(Reporter reporter) throws IOException, CommandFailed {
+        requireAuthority();
         synchronized (issuing) {
             if (shared.get(CA_ENTRY) == null) {
                 List<Path> _ = issue(null, false);
@@ -152,9 +157,17 @@ public final class Certificates implements AutoCloseable {
         }
     }
 
+    private void requireAuthority() throws CommandFailed {
+        Cluster cluster = names.cluster().get();
+        if (cluster != null) {
+            cluster.requireFullAccess("issue certificates");
+        }
+    }
+
     /** Does {@code certificate renew}. */
     void renew(boolean replaceOwn, boolean newCa, Reporter reporter)
             throws IOException, CommandFailed {
+        requireAuthority();
         synchronized (issuing) {
             State state = active.reload();
             if (state.isOwn() && !replaceOwn) {
@@ -198,7 +211,7 @@ public final class Certificates implements AutoCloseable {
         if (ca == null) {
             shared.put(CA_ENTRY, issued.ca().entry(scope));
         }
-        List<Path> backups = active.install(issued, replaceOwn);
+        List<Path> backups = active.install(issued.ca().certificate(), issued.server(), replaceOwn);
         failure = null;
         return backups;
     }
@@ -209,8 +222,15 @@ public final class Certificates implements AutoCloseable {
     void renewIfDue(boolean interfaces) throws IOException {
         synchronized (issuing) {
             State state = active.reload();
-            CertifiedKey ca = state.isOwn() ? null : authority();
-            if (ca != null) {
+            String own = names.ownIfRestricted();
+            CertifiedKey ca =
+                    state.isOwn() && names.restrictedNodes().isEmpty() ? null : authority();
+            if (own != null) {
+                install(restricted.find(own), state);
+            } else if (ca != null) {
+                restricted.issueIfDue(ca, scope(), clock.instant());
+            }
+            if (ca != null && !state.isOwn()) {
                 List<String> wanted = interfaces ? names.withInterfaces(false) : names.configured();
                 List<String> hosts = wanted.stream().filter(scope()::permits).toList();
                 String reason = renewalReason(state, ca.certificate(), hosts);
@@ -223,6 +243,16 @@ public final class Certificates implements AutoCloseable {
                 }
             }
             failure = null;
+        }
+    }
+
+    private void install(RestrictedCertificates.@Nullable Chain chain, State state)
+            throws IOException {
+        ServerIdentity identity = state.defect() == null ? state.identity() : null;
+        if (chain != null
+                && (identity == null
+                        || !identity.certificate().equals(chain.server().certificate()))) {
+            List<Path> _ = active.install(chain.ca(), chain.server(), false);
         }
     }
 
@@ -288,7 +318,9 @@ public final class Certificates implements AutoCloseable {
                 problems.add(dates);
             }
             if (!state.isOwn() && shared.get(CA_ENTRY) != null) {
-                problems.addAll(CertificateRules.ofScope(scope(), names.published()));
+                var hosts = new ArrayList<>(names.published());
+                names.restrictedNodes().forEach(node -> hosts.addAll(names.inCluster(node)));
+                problems.addAll(CertificateRules.ofScope(scope(), hosts));
             }
         }
         return problems;

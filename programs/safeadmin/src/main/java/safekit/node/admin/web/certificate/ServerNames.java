@@ -27,6 +27,7 @@ import safekit.node.home.Home;
 /** Finds the DNS names and IP addresses under which clients may reach this node. */
 record ServerNames(Home home, Supplier<@Nullable Cluster> cluster) {
     private static final IpAddress LINK_LOCAL = new IpAddress(128, 0xfe80L << 48, 0);
+    private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "::1");
     private static final System.Logger LOG = System.getLogger(ServerNames.class.getName());
 
     boolean isPlainHttp() {
@@ -48,10 +49,15 @@ record ServerNames(Home home, Supplier<@Nullable Cluster> cluster) {
     /** The names and addresses of this node in cluster.xml. */
     List<String> inCluster() {
         Cluster current = cluster.get();
+        return current == null ? List.of() : inCluster(current.ownNode());
+    }
+
+    List<String> inCluster(String name) {
+        Cluster current = cluster.get();
         var hosts = new ArrayList<String>();
         if (current != null) {
             for (Lan lan : current.config().lans()) {
-                Node node = lan.node(current.ownNode());
+                Node node = lan.node(name);
                 if (node != null) {
                     hosts.add(node.address().host());
                     hosts.add(node.ownAddress().host());
@@ -59,6 +65,31 @@ record ServerNames(Home home, Supplier<@Nullable Cluster> cluster) {
             }
         }
         return normalized(hosts);
+    }
+
+    List<String> restrictedNodes() {
+        Cluster current = cluster.get();
+        return current == null ? List.of() : current.config().restricted();
+    }
+
+    /** The name of this node if it is restricted, else null. */
+    @Nullable String ownIfRestricted() {
+        Cluster current = cluster.get();
+        return current != null && current.key().isRestricted() ? current.ownNode() : null;
+    }
+
+    /** The names that belong to a restricted node alone. */
+    List<String> ofRestricted(String node) {
+        var hosts = new ArrayList<>(List.of(node));
+        hosts.addAll(inCluster(node));
+        hosts.addAll(LOOPBACK);
+        return normalized(hosts);
+    }
+
+    /** The name that another node has if it is in this node's DNS domain. */
+    List<String> inOwnDomain(String node) throws IOException {
+        return normalized(
+                List.of(node + OwnNode.hostName().substring(OwnNode.shortName().length())));
     }
 
     /** The names that administrators have given this node, in cluster.xml and as aliases. */
@@ -72,12 +103,12 @@ record ServerNames(Home home, Supplier<@Nullable Cluster> cluster) {
     /** What a new CA must permit. The other nodes are assumed to be in this node's DNS domain. */
     NameScope scope() throws IOException {
         var hosts = new ArrayList<>(withInterfaces(true));
-        String domain = OwnNode.hostName().substring(OwnNode.shortName().length());
+
         Cluster current = cluster.get();
         for (Lan lan : current == null ? List.<Lan>of() : current.config().lans()) {
             for (Node node : lan.nodes()) {
                 hosts.addAll(List.of(node.name(), node.address().host(), node.ownAddress().host()));
-                hosts.add(node.name() + domain);
+                hosts.addAll(inOwnDomain(node.name()));
             }
         }
         return NameScope.of(normalized(hosts), OwnNode.localAddresses());
@@ -99,7 +130,7 @@ record ServerNames(Home home, Supplier<@Nullable Cluster> cluster) {
                 vip.addresses().forEach(each -> hosts.add(each.address().host()));
             }
         }
-        hosts.addAll(List.of("localhost", "127.0.0.1", "::1"));
+        hosts.addAll(LOOPBACK);
         return normalized(hosts);
     }
 

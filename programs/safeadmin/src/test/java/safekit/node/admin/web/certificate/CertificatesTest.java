@@ -21,10 +21,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import safekit.api.Progress;
 import safekit.api.web.CertificateReport;
+import safekit.core.config.cluster.ClusterConfig;
+import safekit.core.config.cluster.ClusterReader;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.web.NameScope;
 import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.admin.web.account.NoPeers;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.ClusterFiles;
 import safekit.node.home.Home;
 import safekit.node.local.Reporter;
 import safekit.node.problem.ProblemBoard;
@@ -96,6 +100,48 @@ class CertificatesTest {
         assertThat(certificates.obstacle()).contains("safekit webservercfg");
         assertThat(problems()).isEmpty();
         assertThat(check("all").exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void a_restricted_node_gets_a_certificate_for_its_own_names_and_no_key_of_the_ca()
+            throws Exception {
+        String xml =
+                """
+                <cluster><lans><lan name="default"><node name="pair" addr="10.9.0.1"/>
+                <node name="spare" addr="10.9.0.3" access="restricted"/></lan></lans></cluster>
+                """;
+        ClusterConfig config = ClusterReader.read("cluster.xml", xml).usable();
+        var cluster =
+                new Cluster(
+                        config,
+                        "pair",
+                        "",
+                        ClusterFiles.Applied.of(xml, new byte[32], 0, false).key());
+        var issuing =
+                new Certificates(
+                        new ServerNames(names.home(), () -> cluster), shared, openssl, this::now);
+        issuing.setUp(reporter);
+        issuing.renewIfDue(false);
+        String entry = shared.get("certificate/spare");
+        issuing.renewIfDue(false);
+        assertThat(shared.get("certificate/spare")).isNotNull().isEqualTo(entry);
+
+        shared.put(Certificates.CA_ENTRY, null);
+        var own =
+                new Cluster(
+                        config,
+                        "spare",
+                        "",
+                        ClusterFiles.Applied.of(xml, new byte[64], 0, false).key());
+        var spare =
+                new Certificates(
+                        new ServerNames(names.home(), () -> own), shared, openssl, this::now);
+        spare.renewIfDue(false);
+
+        assertThat(spare.certifiedNames())
+                .contains("spare", "10.9.0.3")
+                .doesNotContain("pair", "10.9.0.1");
+        openssl.sh("openssl verify -CAfile web/conf/cacert.crt web/conf/server.crt");
     }
 
     @Test
