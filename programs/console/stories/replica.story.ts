@@ -156,11 +156,14 @@ test('all modules move with one button, and the first screen says where they are
   await Promise.all([node1.powerOn(), node2.powerOn()]);
   await expect(verdict).toContainText('3 of 3 nodes are reachable', SLOW);
   await press(page, 'Fail back all modules');
+  await expect(page.getByRole('dialog')).toContainText('run the command on node1 or node2', SLOW);
+  await openConsole(page, node1, '/monitoring');
+  await press(page, 'Fail back all modules');
   await press(page, 'Move all modules back');
   await expect(toast).toContainText('Done.', SLOW);
   await expect(verdict).not.toContainText('Clients must use');
   await expect(incidents(page)).toContainText('the replica on node3 was promoted');
-  await page.goto(node3.url(TAB));
+  await page.goto(node1.url(TAB));
   await expect(page.getByRole('region', { name: 'Failback of all modules' })).toContainText(
     'Done.',
   );

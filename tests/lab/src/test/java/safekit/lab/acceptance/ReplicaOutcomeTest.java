@@ -48,8 +48,8 @@ class ReplicaOutcomeTest extends WithReplica {
     void a_promotion_and_a_failback_fail_with_the_start_and_can_be_repeated() {
         failsOn(replica, replica, "promote --planned");
         command(replica, "promote");
-        failsOn(node1, replica, "failback --to node1");
-        command(replica, "failback");
+        failsOn(node1, node2, "failback --to node1");
+        command(node2, "failback");
     }
 
     @Test
@@ -65,7 +65,7 @@ class ReplicaOutcomeTest extends WithReplica {
     void a_failback_does_not_wait_for_a_node_that_is_off() {
         command(replica, "promote --planned");
         node2.host().powerOff();
-        command(replica, "failback --to node1");
+        command(node1, "failback --to node1");
         assertThat(node1.state()).isEqualTo("ALONE Ready");
         node2.boot();
     }

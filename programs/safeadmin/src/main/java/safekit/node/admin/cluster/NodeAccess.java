@@ -1,5 +1,6 @@
 package safekit.node.admin.cluster;
 
+import safekit.core.replication.replica.ReplicaPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,7 +111,7 @@ record NodeAccess(
                         table.modules().stream()
                                 .filter(each ->
                                         each.mode() != Mode.LIGHT
-                                                && !each.name().endsWith("-replica"))
+                                                && !each.name().endsWith(ReplicaPlan.SITE_SUFFIX))
                                 .map(each -> each.name())
                                 .toList());
     }
