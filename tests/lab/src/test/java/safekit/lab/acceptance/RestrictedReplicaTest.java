@@ -99,7 +99,7 @@ class RestrictedReplicaTest extends WithReplica {
         pair.converges();
         assertThat(node1.safekit("healthcheck", "-o", "json").out())
                 .contains("NODE_NOT_RESTRICTED");
-        node1.safekit("cluster", "restrict", "node3").orThrow();
+        node1.safekit("upgrade", "run", "--yes").orThrow();
         assertThat(replicaIsRoot()).isFalse();
         pair.nodes().forEach(node -> node.attempt("quarantine", "purge", "all", "yes"));
     }

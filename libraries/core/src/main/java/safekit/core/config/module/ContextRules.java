@@ -76,7 +76,7 @@ final class ContextRules {
         // A promoted replica is a mirror without a second node.
         if (config.mode() != Mode.LIGHT
                 && cluster.restricted().contains(context.ownNode())
-                && !context.moduleName().endsWith("-replica")) {
+                && !context.moduleName().endsWith(ModuleContext.SITE_SUFFIX)) {
             findings.error(
                     config.service().source().of("mode"),
                     "a %s module cannot run on %s"

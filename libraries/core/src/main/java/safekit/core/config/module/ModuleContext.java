@@ -15,7 +15,10 @@ public record ModuleContext(
         List<OtherModule> otherModules,
         String safe,
         String safeVar) {
-    public ModuleContext {
+    /** Ends the name of the module that a promoted replica runs. */
+public static final String SITE_SUFFIX = "-replica";
+
+public ModuleContext {
         otherModules = List.copyOf(otherModules);
     }
 }

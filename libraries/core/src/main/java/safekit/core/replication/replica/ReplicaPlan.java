@@ -1,5 +1,6 @@
 package safekit.core.replication.replica;
 
+import safekit.core.config.module.ModuleContext;
 import java.util.List;
 import safekit.core.config.module.network.ModulePorts;
 import safekit.core.diagnostics.problem.Problem;
@@ -24,7 +25,7 @@ public record ReplicaPlan(
         int keepHours,
         List<String> addresses,
         List<String> macros) {
-    public static final String SITE_SUFFIX = "-replica";
+    public static final String SITE_SUFFIX = ModuleContext.SITE_SUFFIX;
 
     public static final int DEFAULT_KEEP_HOURS = 48;
     public static final int MAX_KEEP_HOURS = 744;

@@ -1,5 +1,6 @@
 package safekit.node.admin.cluster;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -76,9 +77,13 @@ public final class ClusterFeature implements Feature {
         sources.begin();
     }
 
-    /** A router may translate a node's address although cluster.xml does not say so. */
     @Override
-    public List<Repair> repairs(Call call) {
+    public List<Repair> repairs(Call call) throws IOException, CommandFailed {
+        return Stream.concat(firewallRepairs().stream(), access.repairs().stream()).toList();
+    }
+
+    /** A router may translate a node's address although cluster.xml does not say so. */
+    private List<Repair> firewallRepairs() {
         Cluster now = context.cluster().current();
         var firewall = new Firewall(context.home());
         if (now == null || !firewall.isOpenFromEarlierRelease(now)) {

@@ -1,5 +1,7 @@
 package safekit.node.admin.cluster;
 
+import safekit.node.admin.platform.Repair;
+import java.util.TreeSet;
 import safekit.core.replication.replica.ReplicaPlan;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -117,7 +119,7 @@ record NodeAccess(
     }
 
     /** The module's arbiter and replica, if they have full access without needing it. */
-    List<String> unrestricted(ModuleHome module, ModuleConfig config)
+    private List<String> unrestricted(ModuleHome module, ModuleConfig config)
             throws IOException, CommandFailed {
         var helpers = new ArrayList<>(context.nodes().without(module.name()));
         Heart heart = config.heart();
@@ -132,6 +134,22 @@ record NodeAccess(
             }
         }
         return found;
+    }
+
+    /** An earlier release has given full access to all nodes. */
+    List<Repair> repairs() throws IOException, CommandFailed {
+        var nodes = new TreeSet<String>();
+        for (String name : context.cluster().current() == null ? List.<String>of() : context.modules().configured()) {
+            ModuleConfig config = context.modules().readable(name);
+            if (config != null) {
+                nodes.addAll(unrestricted(context.home().module(name), config));
+            }
+        }
+        return nodes.stream()
+                .map(node -> new Repair(
+                        node + ": it is restricted, so that it can no longer run commands on the pair",
+                        call -> restrict(node, "", call)))
+                .toList();
     }
 
     List<Fact> risks(ModuleHome module, ModuleConfig config) throws IOException {
