@@ -33,9 +33,8 @@
         </interface>
       </interface_list>
     </vip>
-    <!-- With commit="sync", only fsync waits for the secondary. InnoDB syncs each transaction, so a
-         failover loses none that was committed. Remove the attribute if you use MyISAM tables. -->
-    <rfs commit="sync" verify_days="30" async="none" stalltimeout="6s">
+    <!-- Each write waits for the secondary, because MyISAM and some other engines do not sync theirs. -->
+    <rfs verify_days="30" async="none" stalltimeout="6s">
       <replicated dir="%DIRECTORY%">
         <!-- Temporary tables: made anew at each start. -->
         <notreplicated path="ibtmp1"/>

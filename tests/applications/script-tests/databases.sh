@@ -28,6 +28,18 @@ test_mariadb_recovers_from_its_binary_log_on_the_other_node() {
     prints 42 mariadb -e 'select * from shop.t'
 }
 
+test_mariadb_syncs_its_direct_writes() {
+    new_mariadb
+    mariadb_settings datadir=/srv/db 'innodb-flush-method = "o_direct_no_fsync"'
+    ./start_prim
+    prints '^O_DIRECT$' mariadb -Ne 'select @@innodb_flush_method'
+    # As one of several services, it reads only its own settings.
+    ./setup prepare
+    prints $'method=O_DIRECT(\n|$)' my_print_defaults --mysqld
+    "$SAFEBIN/changes" rollback
+    prints method=o_direct_no_fsync my_print_defaults --mysqld
+}
+
 test_mariadb_moves_its_socket_out_of_the_data_directory() {
     new_mariadb
     mariadb_settings datadir=/srv/db socket=/srv/db/mysql.sock

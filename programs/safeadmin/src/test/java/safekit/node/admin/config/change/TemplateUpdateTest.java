@@ -130,6 +130,18 @@ class TemplateUpdateTest {
         }
     }
 
+    @Test
+    void mariadb_comes_to_wait_for_each_write_because_myisam_syncs_none() throws Exception {
+        TemplateFiles old = ReleasedTemplates.named("mariadb").getFirst();
+        assertThat(rfs(old.text(XML)).weakestCommit()).isEqualTo(Rfs.Commit.SYNC);
+        TemplateFiles next =
+                new TemplateOrigins.Update(old, ReleasedTemplates.current("mariadb"))
+                        .keepingDurability()
+                        .latest();
+        Rfs rfs = rfs(update(old, old, next, List.of(), List.of()).after().text(XML));
+        assertThat(rfs.weakestCommit()).isEqualTo(Rfs.Commit.WRITE);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
