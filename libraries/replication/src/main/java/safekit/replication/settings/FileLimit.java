@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /**
  * How many files and directories a module can replicate. Both nodes keep a table of the files of a
- * session in memory, so the limit follows from the heap: 4,000,000 for the default of 256 MiB.
+ * session in memory, so the limit follows from the heap: 4,000,000 for each 256 MiB.
  */
 public record FileLimit(int files) {
     /** The secondary's table needs up to 48 bytes for a file; the rest is for everything else. */
@@ -19,7 +19,7 @@ public record FileLimit(int files) {
 
         private Exceeded(int limit) {
             super(
-                    ("the module replicates more than %d files, the limit for its memory; see"
+                    ("the module replicates more than %d files, the limit for this node's memory; see"
                                     + " \"Number of files\" in volumes.md of the manual")
                             .formatted(limit));
         }

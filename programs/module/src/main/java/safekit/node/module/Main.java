@@ -12,6 +12,7 @@ import safekit.linux.clock.SystemZone;
 import safekit.linux.concurrent.Interrupts;
 import safekit.linux.file.SpaceReserve;
 import safekit.linux.fuse.FuseMount;
+import safekit.linux.process.HeapLimit;
 import safekit.linux.process.OomProtection;
 import safekit.linux.process.ProcessIdentity;
 import safekit.node.address.Addresses;
@@ -89,6 +90,7 @@ public final class Main {
                     (thread, bug) -> lastWords(journal, feed, thread, bug));
             protectFromOomKiller(journal);
             SystemZone.follow();
+            HeapLimit.enforce();
             int code = run(arguments, journal, feed, errors);
             storeExitCode(home, incarnation, code, errors);
             feed.finish(FINAL_FLUSH_MILLIS);

@@ -16,6 +16,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
+import safekit.node.admin.platform.operation.Call;
 
 /**
  * Runs scheduled work as requests to this node, so that an action appears in the command log and
@@ -23,6 +24,8 @@ import safekit.linux.concurrent.Threads;
  * overlapping attempts and spaces them out. Thread-safe.
  */
 public final class JobLauncher {
+    private static final String USER = "safekit:schedule";
+
     private final NodeClient client;
     private final Map<String, Attempt> attempts = new HashMap<>();
     private final Set<String> running = new HashSet<>();
@@ -47,6 +50,11 @@ public final class JobLauncher {
 
     public JobLauncher(NodeClient client) {
         this.client = client;
+    }
+
+    /** Whether a schedule has made this call. */
+    public static boolean hasLaunched(Call call) {
+        return call.author().equals(USER);
     }
 
     /**
@@ -89,7 +97,7 @@ public final class JobLauncher {
             Arguments<?> job, Attempt attempt, Retry retry, UnaryOperator<String> explain) {
         String failure = "";
         try (NodeSession session = client.local(NodeClient.ROOT)) {
-            String _ = session.call(NodeClient.request(job.with(Common.USER, "safekit:schedule")));
+            String _ = session.call(NodeClient.request(job.with(Common.USER, USER)));
         } catch (IOException | CommandFailed e) {
             failure = explain.apply(Objects.requireNonNullElse(e.getMessage(), e.toString()));
         } finally {

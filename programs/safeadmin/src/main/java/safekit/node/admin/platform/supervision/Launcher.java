@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import safekit.linux.file.FileTree;
 import safekit.linux.file.SpaceReserve;
+import safekit.linux.process.HeapLimit;
 import safekit.linux.process.OomProtection;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.ActiveConfig;
@@ -28,16 +29,16 @@ public interface Launcher {
      */
     static Launcher java() {
         String main = "safekit.node.module.Main";
-        List<String> fast = replicatingJava(main);
-        List<String> small = words(main);
+        List<String> small = words(main, 256);
         small.add(1, "-XX:TieredStopAtLevel=1");
         return (module, arguments) ->
-                command(replicates(module) ? fast : small).launch(module, arguments);
+                command(replicates(module) ? replicatingJava(main) : small)
+                        .launch(module, arguments);
     }
 
     /** The command that runs a main class which sends or receives a replication stream. */
-    static List<String> replicatingJava(String main) {
-        List<String> words = words(main);
+    static List<String> replicatingJava(String main) throws IOException {
+        List<String> words = words(main, HeapLimit.maximumMib());
         // AES-GCM is 40 times as fast once it is fully compiled. A resync makes few but long
         // calls, which would reach the usual thresholds only after hundreds of megabytes.
         for (String type : List.of("GaloisCounterMode", "GCTR", "GHASH", "CounterMode")) {
@@ -61,7 +62,7 @@ public interface Launcher {
         }
     }
 
-    private static List<String> words(String main) {
+    private static List<String> words(String main, long heapMib) {
         var words = new ArrayList<String>();
         words.add(ProcessHandle.current().info().command().orElse("java"));
         words.addAll(
@@ -69,7 +70,8 @@ public interface Launcher {
                         "-XX:+UseSerialGC",
                         "-XX:-UsePerfData",
                         "-Xms32m",
-                        "-Xmx256m",
+                        "-Xmx" + heapMib + "m",
+                        "-XX:MaxNewSize=85m",
                         "-XX:MaxHeapFreeRatio=40",
                         "-XX:-ShrinkHeapInSteps",
                         // Returns the memory that the compiler has freed to the kernel.

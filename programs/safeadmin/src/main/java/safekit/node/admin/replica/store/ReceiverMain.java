@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import safekit.core.replication.replica.ReplicaPlan;
+import safekit.linux.process.HeapLimit;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
@@ -41,6 +42,7 @@ public final class ReceiverMain {
             LOG.log(System.Logger.Level.ERROR, "the replica's receiver has failed", bug);
             Runtime.getRuntime().halt(1);
         });
+        HeapLimit.enforce();
         try {
             var input =
                     new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
