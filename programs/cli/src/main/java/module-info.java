@@ -4,6 +4,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 module safekit.cli {
     requires java.net.http;
+    requires java.xml;
     requires org.apache.commons.cli;
     requires static org.jspecify;
     requires safekit.api;
