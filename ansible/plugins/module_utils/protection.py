@@ -11,7 +11,13 @@ ARBITER = dict(
 )
 WITNESS = dict(type="dict", options=dict(addresses=TEXTS, state=STATE))
 BACKUP_OPTIONS = dict(
-    schedule=TEXT, keep_daily=NUMBER, keep_weekly=NUMBER, keep_monthly=NUMBER, verify_days=NUMBER, spool=NUMBER
+    schedule=TEXT,
+    keep_daily=NUMBER,
+    keep_weekly=NUMBER,
+    keep_monthly=NUMBER,
+    verify_days=NUMBER,
+    drill=TEXT,
+    spool=NUMBER,
 )
 BACKUP = dict(
     type="dict",

@@ -95,6 +95,7 @@ argument_specs:
               keep_weekly: { description: How many weekly backups to keep., type: int }
               keep_monthly: { description: How many monthly backups to keep., type: int }
               verify_days: { description: Within how many days all data is read back., type: int }
+              drill: { description: When the latest backup is test-restored; a schedule or the string off., type: str }
               spool: { description: The size limit of the snapshot in MiB., type: int }
               timeout: { description: The time limit of a backup in seconds., type: int }
           replica:

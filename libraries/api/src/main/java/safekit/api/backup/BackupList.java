@@ -1,9 +1,11 @@
 package safekit.api.backup;
 
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Printer;
 import safekit.api.Result;
+import safekit.core.replication.backup.BackupDrill;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
 
@@ -12,6 +14,7 @@ import safekit.core.replication.backup.BackupProgress;
  *
  * @param plan null if they are not set up
  * @param next when the next one is due
+ * @param drill the last drill; null until the schedule has begun
  * @param backups the newest first
  * @param error why the repository, or some backups in it, cannot be read
  */
@@ -20,6 +23,7 @@ public record BackupList(
         @Nullable BackupPlan plan,
         @Nullable BackupProgress progress,
         @Nullable String next,
+        @Nullable BackupDrill drill,
         List<Backup> backups,
         @Nullable String error)
         implements Result {
@@ -41,6 +45,7 @@ public record BackupList(
         out.line(
                 "Retention   %d daily, %d weekly, %d monthly"
                         .formatted(plan.keepDaily(), plan.keepWeekly(), plan.keepMonthly()));
+        out.line("Drill       " + (plan.drill().isEmpty() ? "off" : plan.drill()) + lastDrill());
         if (progress.running()) {
             out.line("Running on  " + progress.node());
         } else if (!progress.error().isEmpty()) {
@@ -53,6 +58,19 @@ public record BackupList(
         } else if (backups.isEmpty()) {
             out.line("The repository has no backup of " + module);
         }
+    }
+
+    private String lastDrill() {
+        if (drill == null) {
+            return "";
+        }
+        Instant ended = Instant.ofEpochSecond(drill.endedAt());
+        return switch (drill.outcome()) {
+            case NONE -> "";
+            case PASSED -> ", passed at " + ended;
+            case SKIPPED -> ", skipped at %s: %s".formatted(ended, drill.reason());
+            case FAILED -> ", failed at %s: %s".formatted(ended, drill.reason());
+        };
     }
 
     @Override

@@ -38,6 +38,11 @@ public final class BackupOperations {
                     .asOption("--verify-days", "nb")
                     .described(
                             "read the whole repository back within this many days, at most 256; by default 7");
+    public static final Parameter<String> DRILL_SCHEDULE =
+            Parameter.text("drill")
+                    .asOption("--drill", "schedule|off")
+                    .described(
+                            "when to run backup drill: a time such as 04:30, or five crontab fields; by default on the first of each month");
     public static final Parameter<Integer> SPOOL =
             Parameter.number("spool")
                     .asOption("--spool", "MiB")
@@ -96,6 +101,7 @@ public final class BackupOperations {
                             KEEP_WEEKLY,
                             KEEP_MONTHLY,
                             VERIFY_DAYS,
+                            DRILL_SCHEDULE,
                             SPOOL,
                             SECONDS)
                     .with(BucketOptions.ALL)

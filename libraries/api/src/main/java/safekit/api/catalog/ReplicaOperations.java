@@ -101,7 +101,7 @@ public final class ReplicaOperations {
             Parameter.text("drill")
                     .asOption("--drill", "schedule|off")
                     .described(
-                            "when to run replica drill: a time such as 03:30, or five crontab fields; by default off");
+                            "when to run replica drill: a time such as 03:30, or five crontab fields; by default on Sundays at 03:30");
     public static final Parameter<Integer> SCRUB_DAYS =
             Parameter.number("scrub-days")
                     .asOption("--scrub-days", "nb")

@@ -47,9 +47,7 @@ public record ReplicaReport(
                             + (options.bootWait() == null
                                     ? "unlimited"
                                     : options.bootWaitSeconds() + " s"));
-            out.line(
-                    "Drill        "
-                            + (options.drill().isEmpty() ? "not scheduled" : options.drill()));
+            out.line("Drill        " + (options.drill().isEmpty() ? "off" : options.drill()));
             out.line(
                     "Scrub        "
                             + (options.scrubDays() == 0

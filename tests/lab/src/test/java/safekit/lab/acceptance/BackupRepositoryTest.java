@@ -67,6 +67,22 @@ class BackupRepositoryTest extends WithBackups {
     }
 
     @Test
+    void a_scheduled_drill_reports_a_backup_that_cannot_be_restored() {
+        sh(node1, "head -c 1M /dev/urandom >replicated/file");
+        backUp();
+        changeEightBytes("$(ls -S %s/data/*/* | head -n 1)".formatted(repository));
+        node1.order("backup", "set", "--drill", "* * * * *");
+        awaitStatus(node1, "BACKUP_DRILL_FAILED");
+
+        sh(node1, "cat intact >damaged");
+        await(node1, "safekit/safekit backup list -m notes -o json | grep PASSED");
+        node1.order("backup", "set", "--drill", "off").order("backup", "set", "--keep-daily", "3");
+        assertThat(node1.attempt("backup", "list", "-o", "json").out()).contains("\"drill\":\"\"");
+        awaitStatus(node1, "All is well.");
+        assertThat(sh(node2, "ls")).doesNotContain("drill");
+    }
+
+    @Test
     void the_backup_of_the_question_is_restored() {
         sh(node1, "echo good >replicated/file; mkfifo answer");
         backUp();

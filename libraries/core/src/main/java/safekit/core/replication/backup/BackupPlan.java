@@ -1,6 +1,7 @@
 package safekit.core.replication.backup;
 
 import java.time.ZonedDateTime;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.replication.Schedule;
 
@@ -11,6 +12,7 @@ import safekit.core.config.module.replication.Schedule;
  *     zone
  * @param seconds how long the files may stay frozen
  * @param verifyDays within how many days the whole repository is read back
+ * @param drill the schedule of the drills; empty if they are off
  */
 public record BackupPlan(
         String repository,
@@ -20,21 +22,24 @@ public record BackupPlan(
         int keepMonthly,
         int spoolMib,
         int seconds,
-        int verifyDays) {
+        int verifyDays,
+        String drill) {
     /** restic divides a repository into at most this many parts. */
     public static final int MAX_VERIFY_DAYS = 256;
 
     private static final int VERIFY_DAYS = 7;
+    private static final String MONTHLY = "30 4 1 * *";
 
     /** 16 TiB, the largest file of ext4. It must be a valid value of {@code --spool}. */
     public static final int NO_LIMIT_MIB = 16 << 20;
 
     public static final BackupPlan DEFAULTS =
-            new BackupPlan("", "02:30", 7, 4, 12, NO_LIMIT_MIB, 14_400, VERIFY_DAYS);
+            new BackupPlan("", "02:30", 7, 4, 12, NO_LIMIT_MIB, 14_400, VERIFY_DAYS, MONTHLY);
 
     public BackupPlan {
-        // The settings of earlier versions lack it.
+        // The settings of earlier versions lack these.
         verifyDays = verifyDays == 0 ? VERIFY_DAYS : verifyDays;
+        drill = Objects.requireNonNullElse(drill, MONTHLY);
     }
 
     /** What is wrong with the schedule; null if nothing is. */

@@ -44,6 +44,11 @@ public record BackupProgress(
         return new BackupProgress(coveredUntil, node, now, false, failure);
     }
 
+    /** Whether the latest attempt has ended with a backup. */
+    public boolean hasSucceeded() {
+        return !node.isEmpty() && !running && error.isEmpty();
+    }
+
     /**
      * When the next backup is due. A success in the future comes from a wrong clock, and covers
      * nothing.

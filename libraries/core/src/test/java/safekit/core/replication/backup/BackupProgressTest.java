@@ -22,7 +22,7 @@ class BackupProgressTest {
     private static final BackupProgress RUNNING = SET_UP.begun("node2", DUE.toEpochSecond());
 
     private static BackupPlan plan(String schedule) {
-        return new BackupPlan("", schedule, 1, 1, 1, 1, 1, 1);
+        return new BackupPlan("", schedule, 1, 1, 1, 1, 1, 1, "");
     }
 
     private static List<ProblemCode> problems(BackupProgress progress, int hoursLate) {

@@ -19,6 +19,8 @@ import safekit.api.backup.BackupList;
 import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.CompareOperations;
 import safekit.core.base.BucketUrl;
+import safekit.core.config.module.replication.Schedule;
+import safekit.core.replication.backup.BackupDrill;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
 import safekit.core.replication.backup.RepositoryState;
@@ -47,7 +49,8 @@ public final class BackupFeature implements Feature {
     private final Mirrors mirrors;
     private final BackupStore store;
     private final ScheduledBackups scheduled;
-    private final Restore restores;
+    private final RestoreHandlers restore;
+    private final BackupDrills drills;
     private final PromotedCopies promoted;
 
     public BackupFeature(
@@ -57,14 +60,13 @@ public final class BackupFeature implements Feature {
         mirrors = restores.mirrors();
         store = new BackupStore(entries);
         scheduled = new ScheduledBackups(mirrors, store, promoted);
-
-        this.restores = restores;
+        restore = new RestoreHandlers(restores, store, promoted);
+        drills = new BackupDrills(restore);
     }
 
     @Override
     public void register(Handlers handlers) {
         var freeze = new FreezeHandlers(mirrors);
-        var restore = new RestoreHandlers(restores, store, promoted);
         handlers.add(BackupOperations.BEGIN, freeze::begin);
         handlers.addAction(BackupOperations.END, freeze::end);
         handlers.addAction(BackupOperations.SET, this::set);
@@ -73,12 +75,13 @@ public final class BackupFeature implements Feature {
         handlers.add(BackupOperations.LIST, this::list);
         handlers.addAction(BackupOperations.NOW, scheduled::now);
         handlers.addAction(BackupOperations.RESTORE, restore::restore);
-        handlers.addAction(BackupOperations.DRILL, restore::drill);
+        handlers.addAction(BackupOperations.DRILL, drills::drill);
     }
 
     @Override
     public void start() {
         board.addSource("the backups", scheduled);
+        board.addSource("the backup drills", drills);
         board.addSource("the backup jobs", new SkippingJobs(mirrors.context().modules()));
     }
 
@@ -117,6 +120,7 @@ public final class BackupFeature implements Feature {
         if (isOther) {
             store.record(module, BackupProgress.setUpAt(now.toEpochSecond()));
             store.record(module, RepositoryState.UNVERIFIED);
+            store.record(module, BackupDrill.noneUntil(now.toEpochSecond()));
         } else if (call.has(BackupOperations.VERIFY_DAYS)) {
             store.record(module, store.repositoryState(module).withVerifiedDay(0));
         }
@@ -180,7 +184,14 @@ public final class BackupFeature implements Feature {
                         given(call, BackupOperations.KEEP_MONTHLY, old.keepMonthly()),
                         FreezeHandlers.limit(call, BackupOperations.SPOOL, old.spoolMib()),
                         FreezeHandlers.limit(call, BackupOperations.SECONDS, old.seconds()),
-                        FreezeHandlers.limit(call, BackupOperations.VERIFY_DAYS, old.verifyDays()));
+                        FreezeHandlers.limit(call, BackupOperations.VERIFY_DAYS, old.verifyDays()),
+                        given(call, BackupOperations.DRILL_SCHEDULE, old.drill())
+                                .strip()
+                                .replaceFirst("(?i)^off$", ""));
+        String drill = plan.drill().isEmpty() ? null : new Schedule(plan.drill()).problem();
+        require(
+                drill == null,
+                "--drill must be off, a time such as 04:30, or five crontab fields: " + drill);
         require(
                 plan.verifyDays() <= BackupPlan.MAX_VERIFY_DAYS,
                 "--verify-days must be at most " + BackupPlan.MAX_VERIFY_DAYS);
@@ -229,7 +240,7 @@ public final class BackupFeature implements Feature {
         String module = local.name();
         BackupStore.Settings settings = store.find(module);
         if (settings == null) {
-            return new BackupList(module, null, null, null, List.of(), null);
+            return new BackupList(module, null, null, null, null, List.of(), null);
         }
         List<BackupList.Backup> backups = List.of();
         String error = null;
@@ -248,6 +259,7 @@ public final class BackupFeature implements Feature {
                 settings.plan(),
                 store.progress(module),
                 due(module, settings.plan()),
+                store.drill(module),
                 backups,
                 error);
     }

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.diagnostics.notification.SharedTargets;
+import safekit.core.replication.backup.BackupDrill;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
 import safekit.core.replication.backup.RepositoryState;
@@ -77,6 +78,15 @@ record BackupStore(SharedEntries entries) {
 
     void record(String module, RepositoryState state) throws IOException {
         entries.put(key(module, "repository"), Json.write(state));
+    }
+
+    @Nullable BackupDrill drill(String module) throws IOException {
+        String json = entries.get(key(module, "drill"));
+        return json == null ? null : Json.read(BackupDrill.class, json);
+    }
+
+    void record(String module, BackupDrill drill) throws IOException {
+        entries.put(key(module, "drill"), Json.write(drill));
     }
 
     private static String key(String module, String name) {

@@ -41,6 +41,7 @@ import safekit.node.local.Reporter;
  */
 final class Restic {
     static final Duration SHORT = Duration.ofMinutes(2);
+    private static final int THROTTLED_KIB_PER_SECOND = 20 << 10;
 
     private final String name;
     private final ModuleHome module;
@@ -179,10 +180,11 @@ final class Restic {
      * Restores into an existing directory, and verifies each file. It takes no lock, because a lost
      * site may have left one. restic restores only large holes, so the free space is also watched.
      */
-    void restore(Snapshot backup, Path target, Path called) throws IOException, CommandFailed {
+    void restore(Snapshot backup, Path target, Path called, boolean isThrottled)
+            throws IOException, CommandFailed {
         boolean sparse = restoresHoles();
         long free = target.toFile().getUsableSpace();
-        long needed = sparse ? backup.number(Snapshot.ALLOCATED) : apparentSize(backup);
+        long needed = neededBytes(backup);
         CommandFailed tooLarge = tooLarge(called, free);
         if (!DataSize.fits(needed, free)) {
             throw tooLarge.because(
@@ -191,10 +193,16 @@ final class Restic {
                             : "it needs %d MiB, including any holes in sparse files, which restic keeps only since version 0.15"
                                     .formatted(needed >> 20));
         }
-        run(
-                Programs.UNLIMITED,
-                restoreArguments(backup, target, sparse),
-                sparse ? spaceWatch(target, called) : () -> true);
+        List<String> arguments = restoreArguments(backup, target, sparse);
+        if (isThrottled) {
+            arguments.add("--limit-download=" + THROTTLED_KIB_PER_SECOND);
+        }
+        run(Programs.UNLIMITED, arguments, sparse ? spaceWatch(target, called) : () -> true);
+    }
+
+    /** The space that a restore takes. */
+    long neededBytes(Snapshot backup) throws IOException, CommandFailed {
+        return restoresHoles() ? backup.number(Snapshot.ALLOCATED) : apparentSize(backup);
     }
 
     /** The same for some of its files. */

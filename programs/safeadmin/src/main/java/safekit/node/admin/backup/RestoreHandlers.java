@@ -16,6 +16,7 @@ import safekit.core.replication.backup.FileSelection;
 import safekit.linux.file.PinnedPath;
 import safekit.linux.mount.MountCalls;
 import safekit.linux.mount.MountOptions;
+import safekit.node.admin.platform.link.JobLauncher;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.restore.Programs;
 import safekit.node.admin.restore.PromotedCopies;
@@ -27,7 +28,8 @@ import safekit.node.admin.restore.WorkDirectory;
 
 /** {@code backup restore} and {@code backup drill}. */
 record RestoreHandlers(Restore restores, BackupStore store, PromotedCopies promoted) {
-    private record Backup(Restic restic, Snapshot snapshot, @Nullable FileSelection only)
+    record Backup(
+            Restic restic, Snapshot snapshot, @Nullable FileSelection only, boolean isThrottled)
             implements RestoreSource {
         @Override
         public String kind() {
@@ -47,14 +49,14 @@ record RestoreHandlers(Restore restores, BackupStore store, PromotedCopies promo
         @Override
         public void download(Path target, Path called) throws IOException, CommandFailed {
             if (only == null) {
-                restic.restore(snapshot, target, called);
+                restic.restore(snapshot, target, called, isThrottled);
             } else {
                 restic.restore(snapshot, only, target, called);
             }
         }
     }
 
-    private RestoreSource find(Call call) throws IOException, CommandFailed {
+    Backup find(Call call) throws IOException, CommandFailed {
         var local = LocalModule.of(call.module(), restores.mirrors(), promoted);
         CommandFailed.require(
                 !local.isPromoted()
@@ -65,25 +67,27 @@ record RestoreHandlers(Restore restores, BackupStore store, PromotedCopies promo
                 local.restic(store.required(call.module()), store.progress(call.module()), call);
         Snapshot snapshot = restic.find(call.get(BackupOperations.BACKUP).strip());
         if (call.operation().equals(BackupOperations.DRILL) || !call.has(BackupOperations.ONLY)) {
-            return new Backup(restic, snapshot, null);
+            return new Backup(restic, snapshot, null, JobLauncher.hasLaunched(call));
         }
         ModuleConfig config = restores.mirrors().context().modules().active(local.home().name());
         return new Backup(
                 restic,
                 snapshot,
-                SingleFiles.select(call, config, each -> restic.hasImage(snapshot, each)));
+                SingleFiles.select(call, config, each -> restic.hasImage(snapshot, each)),
+                false);
     }
 
     void restore(Call call) throws IOException, CommandFailed {
         restores.restore(find(call), call);
     }
 
-    void drill(Call call) throws IOException, CommandFailed {
-        RestoreSource backup = find(call);
+    /**
+     * @param prefix of the scratch directory
+     */
+    void drill(Backup backup, String prefix, Call call) throws IOException, CommandFailed {
         try (PinnedPath parent = new RestoreFiles(restores.mirrors(), call).workParent()) {
             restores.warnOfLoss(parent, call);
-            try (var scratch =
-                    WorkDirectory.create(parent, "safekit-drill-" + call.module() + "-")) {
+            try (var scratch = WorkDirectory.create(parent, prefix)) {
                 try {
                     restores.download(backup, scratch, call);
                     if (call.has(BackupOperations.CHECK)) {

@@ -98,6 +98,14 @@ record Replicas(SharedEntries entries) {
     }
 
     void setOptions(String module, ReplicaOptions options) throws IOException {
+        DrillResult last = drill(module);
+        // An application that cannot start without a network would never end that failure.
+        if (options.drill().isEmpty()
+                && !options(module).drill().isEmpty()
+                && last != null
+                && !last.failure().isEmpty()) {
+            entries.put(key(module, "drill"), null);
+        }
         entries.put(
                 key(module, "options"),
                 options.equals(ReplicaOptions.DEFAULTS) ? null : Json.write(options));

@@ -200,7 +200,8 @@ record SetupHandlers(
         return new ReplicaOptions(
                 wait.equals("forever") ? ReplicaOptions.FOR_EVER : Integer.parseInt(wait),
                 drill,
-                days);
+                days,
+                old.drillChosen() || call.has(ReplicaOperations.SCHEDULE));
     }
 
     private ReplicaPlan planned(@Nullable ReplicaPlan before, ModuleHome module, Call call)

@@ -25,6 +25,7 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.replication.replica.DrillResult;
 import safekit.core.replication.replica.PointRetention;
 import safekit.core.replication.replica.RecoveryPoint;
+import safekit.core.replication.replica.ReplicaOptions;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.core.replication.replica.ScrubResult;
 import safekit.core.replication.replica.StoreProblems;
@@ -47,6 +48,7 @@ final class StoreCare {
     private static final System.Logger LOG = System.getLogger(StoreCare.class.getName());
     private static final Duration THINNING = PointRetention.INTERVAL.multipliedBy(6);
     private static final Duration RETRY = Duration.ofHours(1);
+    private static final Duration DRILL_PAUSE = Duration.ofSeconds(30);
     private static final int MAX_FILES_REPORTED = 5;
 
     private final Site site;
@@ -156,7 +158,8 @@ final class StoreCare {
 
     private void drillIfDue(ReplicaPlan plan, Care care) throws IOException {
         String module = plan.module();
-        String schedule = replicas.options(module).drill();
+        ReplicaOptions options = replicas.options(module);
+        String schedule = options.drill();
         long now = System.currentTimeMillis();
         if (!schedule.equals(care.schedule)) {
             care.schedule = schedule;
@@ -164,19 +167,33 @@ final class StoreCare {
         }
         DrillResult last = replicas.drill(module);
         long since =
-                last == null || last.epochMillis() > now
+                last == null || last.epochMillis() > now || !options.drillChosen()
                         ? Math.min(care.scheduledMillis, now)
                         : last.epochMillis();
-        if (!schedule.isEmpty()
-                && new Schedule(schedule)
-                                .next(Instant.ofEpochMilli(since).atZone(ZoneId.systemDefault()))
-                                .toInstant()
-                                .toEpochMilli()
-                        <= now) {
+        if (schedule.isEmpty()
+                || new Schedule(schedule)
+                        .next(Instant.ofEpochMilli(since).atZone(ZoneId.systemDefault()))
+                        .toInstant()
+                        .isAfter(Instant.ofEpochMilli(now))) {
+            return;
+        }
+        var drill = ReplicaOperations.DRILL.forModule(module);
+        if (options.drillChosen()) {
+            jobs.launch(drill, DRILL_PAUSE, reason -> recordUnfinished(module, last, reason));
+        } else if (!site.nodes().context().supervisor().running().isEmpty()) {
+            care.scheduledMillis = now; // The sandbox would compete with that application.
+        } else if (jobs.isIdle()) {
+            care.scheduledMillis = now;
+            // Nobody has asked for this drill, so a module that cannot have one is no problem.
             jobs.launch(
-                    ReplicaOperations.DRILL.forModule(module),
-                    Duration.ofSeconds(30),
-                    reason -> recordUnfinished(module, last, reason));
+                    drill,
+                    DRILL_PAUSE,
+                    reason ->
+                            LOG.log(
+                                    System.Logger.Level.INFO,
+                                    "the weekly drill of {0} has not passed: {1}",
+                                    module,
+                                    reason));
         }
     }
 

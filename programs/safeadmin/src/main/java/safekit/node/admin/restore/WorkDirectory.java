@@ -27,7 +27,7 @@ public record WorkDirectory(PinnedPath parent, String name, PinnedPath pinned)
     }
 
     /** Deletes what interrupted restores have downloaded, but none of the data that they kept. */
-    static void deleteDownloads(PinnedPath parent, String prefix) throws IOException {
+    public static void deleteDownloads(PinnedPath parent, String prefix) throws IOException {
         for (Path entry : parent.names()) {
             String name = entry.toString();
             if (name.matches(Pattern.quote(prefix) + "[0-9]+")) {
