@@ -66,7 +66,7 @@ wiki_url=http://wiki.example/mediawiki
 wiki_init() {
     refuses 'safekit init --services mariadb,apache2' mariadb.safe --ip 10.1.0.140 --services apache2
     init wiki --services mariadb,apache2,mediawiki-jobrunner --url $wiki_url/index.php/Main_Page "$@"
-    expect 'value="/var/lib/mysql".*dir="%DIRECTORY%" commit="sync".*dir="/var/lib/mediawiki"/>' userconfig wiki
+    expect 'value="/var/lib/mysql".*dir="%DIRECTORY%">.*dir="/var/lib/mediawiki"/>' userconfig wiki
 }
 wiki_write() { fetch wiki $wiki_url/api.php -d "action=edit&format=json&title=$1&text=$1&token=%2B%5C" | grep -q Success; }
 wiki_read() { fetch wiki "$wiki_url/api.php?action=query&format=json&list=allpages&aplimit=500" | grep -oP '"title":"\K\d+'; }
@@ -162,6 +162,11 @@ mail_install() {
     on node1 sh -c 'useradd -m reader && echo reader:secret | chpasswd && echo "info: reader" >>/etc/aliases && newaliases'
     both systemctl enable --now postfix dovecot
     await imap '' -X 'CREATE Archive'
+    printf '%s\n' '#!/bin/sh' 'runuser -u postfix -- echo ran' | put node1 /etc/cron.daily/queue
+    printf '%s\n' '#!/usr/bin/perl' 'system("runuser -u postfix -- echo ran");' | put node1 /etc/cron.weekly/queue
+    printf '%s\n' '#!/bin/sh' 'echo ran' | put node1 /etc/postfix/report
+    on node1 chmod +x /etc/cron.{daily,weekly}/queue /etc/postfix/report
+    on node1 ln -s /etc/postfix/report /etc/cron.monthly/queue
 }
 imap() { fetch mail -k -u reader:secret "imaps://mail.example/$1" "${@:2}"; } # folder, options
 mail_init() { init mail --services postfix,dovecot "$@"; }
@@ -174,6 +179,21 @@ mail_subjects() {
 is_delivered() { [ -z "$(mail_subjects | sort | comm -23 "$work/mail.expected" -)" ]; }
 mail_read() { await 400 is_delivered && mail_subjects; }
 mail_check() { expect Archive imap ''; }
+periodic_jobs_on() { on "$1" sh -ec 'for job in /etc/cron.*ly/queue; do $job; done; echo end'; }
+mail_changes() {
+    step "the scripts in /etc/cron.daily and its siblings run only on the primary"
+    expect '^ran ran ran end $' periodic_jobs_on node1
+    expect '^end $' periodic_jobs_on node2
+    step "the secondary's local mail is delivered"
+    on node2 runuser -u reader -- sh -c '{ printf "Subject: 2\n\n"; seq 100000; } | timeout 20 /usr/sbin/sendmail -FCron -i -oem info'
+    echo 2 >>"$work/mail.acknowledged"
+    verify mail
+}
+mail_released() {
+    both sh -c '! grep -q SafeKit /usr/sbin/sendmail && [ -z "$(dpkg-divert --list /usr/sbin/sendmail)" ]'
+    on node2 sh -c '! grep is-active /etc/cron.daily/queue /etc/cron.weekly/queue'
+    expect '^end $' periodic_jobs_on node1
+}
 
 # ---- RabbitMQ
 

@@ -29,6 +29,8 @@ public final class ServiceOperations {
                     .described("absolute paths on this node");
     public static final Parameter<Long> TRANSFER = Parameter.longNumber("transfer").required();
     public static final Parameter<byte[]> CHUNK = Parameter.bytes("chunk");
+    public static final Parameter<Integer> OFFSET = Parameter.number("offset").required();
+    public static final Parameter<String> SENDER = Parameter.text("sender");
     public static final Parameter<Boolean> REPLACES = Parameter.flag("replaces");
     public static final Parameter<List<String>> CHOSEN = Parameter.list("chosen");
     public static final Parameter<Boolean> CLAIMS = Parameter.flag("claims");
@@ -113,6 +115,12 @@ public final class ServiceOperations {
             SUBJECT.unauditedPeerAction("files sync")
                     .summary("store or install a module's synced files now")
                     .with(Common.MODULE)
+                    .add();
+
+    public static final Operation<Done> RECEIVE_MAIL =
+            SUBJECT.unauditedPeerAction("mail receive")
+                    .summary("store a part of the secondary's local mail, or send it")
+                    .with(Common.MODULE, OFFSET, CHUNK, SENDER)
                     .add();
 
     private ServiceOperations() {}

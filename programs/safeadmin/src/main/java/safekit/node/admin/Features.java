@@ -17,6 +17,7 @@ import safekit.node.admin.files.FilesFeature;
 import safekit.node.admin.health.HealthFeature;
 import safekit.node.admin.imports.ImportFeature;
 import safekit.node.admin.init.InitFeature;
+import safekit.node.admin.mail.LocalMailFeature;
 import safekit.node.admin.maintenance.MaintenanceFeature;
 import safekit.node.admin.metrics.MetricsFeature;
 import safekit.node.admin.monitoring.MonitoringFeature;
@@ -75,6 +76,7 @@ final class Features {
                 daemon.add(new ClusterFeature(context, board, daemon.listener, store, records));
         var health = daemon.add(new HealthFeature(context, board, local.conditions()));
         var files = daemon.add(new FilesFeature(context, board));
+        daemon.add(new LocalMailFeature(context, board));
         var comparisons = new ComparisonMonitor(context, board, files::syncedWith);
         daemon.add(new CoverageFeature(context, board, comparisons));
         health.addRisks(comparisons::leftBehind);

@@ -2,6 +2,7 @@ package safekit.core.replication.coverage;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import safekit.core.config.module.replication.Paths;
@@ -24,6 +25,15 @@ public record ScheduledJobs(Collection<String> users, Collection<String> directo
             Pattern.compile(
                     "(?:^|[;&|]\\s*|\\{ path=|\\b(?:cd|nice|(?:ba)?sh|php|python|perl|ruby|node|java)[\\d.]*(?:\\s+-\\S+)*\\s+)[\"']?(?=(/[^\\s;\"']+))");
 
+    private static final Pattern PERIODIC =
+            Pattern.compile("/etc/cron\\.(hourly|daily|weekly|monthly)/[^/]+");
+    private static final Pattern SHELL =
+            Pattern.compile("#!\\s*\\S*/(?:env\\s+)?(?:ba|da|k|z)?sh(?:\\s.*)?");
+
+    /** The account of su, sudo, runuser or start-stop-daemon. */
+    private static final String AS_USER =
+            "(?:\\b(?:su|runuser)\\s(?:.*\\s)?|\\bsudo\\s(?:.*\\s)?-\\w*u\\s*|--chuid[=\\s]+)[\"']?%s(?![\\w./-])";
+
     /**
      * A job of root that only names the application's files among others, such as a backup, is the
      * node's.
@@ -40,8 +50,50 @@ public record ScheduledJobs(Collection<String> users, Collection<String> directo
     /** Whether another node can get this crontab without running any of its jobs a second time. */
     public static boolean isCopied(String path, String crontab) {
         return !UsedFiles.belongsToNode(path)
-                && crontab.lines()
-                        .allMatch(line -> line.contains(GUARD) || !line.matches("\\s*[@*\\d].*"));
+                && (isScript(path)
+                        || crontab.lines()
+                                .allMatch(line ->
+                                        line.contains(GUARD) || !line.matches("\\s*[@*\\d].*")));
+    }
+
+    /** Whether this is a script in /etc/cron.daily or one of its siblings. */
+    public static boolean isScript(String path) {
+        return PERIODIC.matcher(path).matches();
+    }
+
+    /** Whether such a script runs a program of the application, or a command as its user. */
+    public boolean includesScript(String script) {
+        List<Pattern> asUser =
+                users.stream()
+                        .filter(each -> !each.equals("root") && !each.equals("nobody"))
+                        .map(each -> Pattern.compile(AS_USER.formatted(Pattern.quote(each))))
+                        .toList();
+        return commands(script).stream()
+                .anyMatch(line ->
+                        includes("root", line.replaceFirst("^exec\\s+", ""))
+                                || asUser.stream().anyMatch(each -> each.matcher(line).find()));
+    }
+
+    /** The lines of a script without its comments. */
+    public static List<String> commands(String script) {
+        return script.replace("\\\n", " ")
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.startsWith("#") && line.length() < 4096)
+                .toList();
+    }
+
+    /** The script that runs only where this service does. A guard that it has is kept. */
+    public static String guardedScript(String script, String service) {
+        if (script.contains(GUARD) && script.contains(" || exit 0; ")) {
+            return script;
+        }
+        String[] parts = (script.startsWith("#!") ? script : "#!/bin/sh\n" + script).split("\n", 2);
+        String body = parts.length == 2 ? parts[1] : "";
+        return SHELL.matcher(parts[0]).matches()
+                ? parts[0] + "\n" + guard(service) + "# Only on the primary.\n" + body
+                : "#!/usr/bin/env -S sh -c '%sexec %s \"$0\" \"$@\"'\n%s"
+                        .formatted(guard(service), parts[0].substring(2).strip(), body);
     }
 
     /** Needs no SafeKit and no state, so it also holds after a crash and after a release. */

@@ -112,4 +112,44 @@ class ComparisonTest {
         assertThat(ScheduledJobs.isCopied("/etc/cron.d/local", guarded + "@daily root backup\n"))
                 .isFalse();
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    exec /var/www/bin/clean                               | true
+                    php /var/www/cron.php                                 | true
+                    su -s /bin/sh -c 'wiki-job' www-data                  | true
+                    sudo -iu www-data wiki-job                            | true
+                    start-stop-daemon --start --chuid www-data:adm -x job | true
+                    tar -cf /backup/all.tar /etc /var/www                 | false
+                    chown www-data /var/log/wiki                          | false
+                    su www-data2 -c job                                   | false
+                    """)
+    void a_daily_script_belongs_to_the_application_whose_program_or_user_it_runs(
+            String command, boolean belongs) {
+        assertThat(jobs.includesScript("#!/bin/sh\n# su www-data\n  " + command + "\n"))
+                .isEqualTo(belongs);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '>',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    `#!/bin/bash -e` > `#!/bin/bash -e~GUARD# Only on the primary.`
+                    `#!/usr/bin/php` > `#!/usr/bin/env -S sh -c 'GUARDexec /usr/bin/php "$0" "$@"'`
+                    """)
+    void a_daily_script_is_guarded_once_in_any_language(String first, String expected) {
+        String guarded = ScheduledJobs.guardedScript(first + "\n*) job\n", "web");
+        assertThat(guarded)
+                .isEqualTo(
+                        expected.replace("GUARD", ScheduledJobs.guard("web")).replace('~', '\n')
+                                + "\n*) job\n");
+        assertThat(ScheduledJobs.guardedScript(guarded, "web")).isEqualTo(guarded);
+        assertThat(ScheduledJobs.isCopied("/etc/cron.daily/wiki", guarded)).isTrue();
+    }
 }

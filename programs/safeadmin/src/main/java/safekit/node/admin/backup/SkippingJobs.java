@@ -119,9 +119,7 @@ final class SkippingJobs implements ProblemBoard.Source {
         texts.keySet().removeIf(each -> !each.startsWith("/etc/") && !each.endsWith("/root"));
         var files =
                 new ArrayList<>(OptionalFiles.list(Path.of("/etc/systemd/system"), "*.service"));
-        for (String period : List.of("hourly", "daily", "weekly", "monthly")) {
-            files.addAll(OptionalFiles.list(Path.of("/etc/cron." + period), "[!.]*"));
-        }
+        files.addAll(Crontabs.scriptFiles());
         files.forEach(each -> texts.put(each.toString(), text(each)));
         return texts;
     }

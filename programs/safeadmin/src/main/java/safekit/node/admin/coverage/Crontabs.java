@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import safekit.core.diagnostics.message.CommandText;
 import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.linux.file.PinnedPath;
 import safekit.node.admin.platform.module.OptionalFiles;
@@ -31,6 +32,33 @@ public final class Crontabs {
         return read(files);
     }
 
+    /** The scripts in /etc/cron.daily and its siblings, and the links to programs there. */
+    public static List<Path> scriptFiles() throws IOException {
+        var files = new ArrayList<Path>();
+        for (String period : List.of("hourly", "daily", "weekly", "monthly")) {
+            files.addAll(OptionalFiles.list(Path.of("/etc/cron." + period), "[!.]*"));
+        }
+        return files;
+    }
+
+    /** The texts of those that cron runs. A link reads as a script that runs its target. */
+    public static Map<String, String> scripts() throws IOException {
+        List<Path> files = scriptFiles().stream().filter(Files::isExecutable).toList();
+        Map<String, String> texts = read(files);
+        texts.values().removeIf(text -> text.indexOf(0) >= 0);
+        for (Path file : files) {
+            if (Files.isSymbolicLink(file)) {
+                Path target = file.resolveSibling(Files.readSymbolicLink(file)).normalize();
+                byte[] word =
+                        CommandText.shellWord(target.toString()).getBytes(StandardCharsets.UTF_8);
+                texts.put(
+                        file.toString(),
+                        "#!/bin/sh\nexec " + new String(word, StandardCharsets.ISO_8859_1) + "\n");
+            }
+        }
+        return texts;
+    }
+
     /** Users write their own crontabs. A huge one is left out, because init may rewrite these. */
     static Map<String, String> read(List<Path> files) throws IOException {
         var texts = new TreeMap<String, String>();
@@ -51,6 +79,7 @@ public final class Crontabs {
     public static Map<String, String> guardedBy(List<String> services) throws IOException {
         List<String> guards = services.stream().map(ScheduledJobs::guard).toList();
         Map<String, String> texts = read();
+        texts.putAll(scripts());
         texts.values().removeIf(text -> guards.stream().noneMatch(text::contains));
         return texts;
     }

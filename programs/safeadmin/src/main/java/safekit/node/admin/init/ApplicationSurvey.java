@@ -224,6 +224,19 @@ final class ApplicationSurvey {
                 }
             }
         }
+        for (var script : Crontabs.scripts().entrySet()) {
+            if (jobs.includesScript(script.getValue())) {
+                crontabs.put(
+                        script.getKey(), ScheduledJobs.guardedScript(script.getValue(), service));
+                for (String command : ScheduledJobs.commands(script.getValue())) {
+                    if (jobs.includesScript(command)) {
+                        jobTexts.add(command);
+                        survey.addJobs(
+                                script.getKey(), UsedFiles.pathsIn(command.split(">", 2)[0]));
+                    }
+                }
+            }
+        }
         if (!crontabs.isEmpty() && Files.notExists(Path.of("/run/dbus/system_bus_socket"))) {
             throw new IOException(
                     "their cron jobs need D-Bus to find the primary: install the package dbus on both nodes");

@@ -4,6 +4,7 @@ import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,9 +178,17 @@ public record Preparation(
         }
         for (var each : crontabs.entrySet()) {
             Path file = Path.of(each.getKey());
-            new ChangeRecord(module)
-                    .addLasting(file, "cron jobs run only where the application does");
-            DurableFile.rewrite(file, each.getValue().getBytes(StandardCharsets.ISO_8859_1));
+            byte[] text = each.getValue().getBytes(StandardCharsets.ISO_8859_1);
+            String change = "cron jobs run only where the application does";
+            var changes = new ChangeRecord(module);
+            if (Files.isSymbolicLink(file)) {
+                changes.addLink(file, file + " runs only where the application does");
+            } else if (ScheduledJobs.isScript(each.getKey())) {
+                changes.add(file, change);
+            } else {
+                changes.addLasting(file, change);
+            }
+            DurableFile.rewrite(file, text);
         }
     }
 

@@ -27,6 +27,27 @@ public record ChangeRecord(ModuleHome module) {
                 run(script("add").arguments(List.of("--lasting", "--file", file.toString(), text)));
     }
 
+    /** Call this before a change that a release undoes too. */
+    public void add(Path file, String text) throws IOException, CommandFailed {
+        String _ = run(script("add").arguments(List.of("--file", file.toString(), text)));
+    }
+
+    /** Call this before a link in one of root's directories is replaced. */
+    public void addLink(Path link, String text) throws IOException, CommandFailed {
+        String target = Files.readSymbolicLink(link).toString();
+        String _ =
+                run(
+                        script("add")
+                                .arguments(
+                                        List.of(
+                                                text,
+                                                "ln",
+                                                "-sfT",
+                                                "--",
+                                                target,
+                                                link.toString())));
+    }
+
     /** Creates a directory and its parents. A rollback removes those that are still empty. */
     public void createDirectories(Path directory) throws IOException, CommandFailed {
         if (Files.notExists(directory)) {
