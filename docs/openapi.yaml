@@ -3910,6 +3910,9 @@ paths:
                   format: int32
                   minimum: 0
                   description: Read the whole repository back within this many days, at most 256; by default 7
+                drill:
+                  type: string
+                  description: 'When to run backup drill: a time such as 04:30, or five crontab fields; by default on the first of each month'
                 spool:
                   type: integer
                   format: int32
@@ -4345,7 +4348,7 @@ paths:
                   description: How long the pair waits after a boot to learn whether the replica was promoted; by default 120
                 drill:
                   type: string
-                  description: 'When to run replica drill: a time such as 03:30, or five crontab fields; by default off'
+                  description: 'When to run replica drill: a time such as 03:30, or five crontab fields; by default on Sundays at 03:30'
                 scrub-days:
                   type: integer
                   format: int32
@@ -11229,6 +11232,25 @@ components:
       - path
       - container
       - replicable
+    BackupDrill:
+      type: object
+      properties:
+        endedAt:
+          type: integer
+          format: int64
+        outcome:
+          type: string
+          enum:
+          - NONE
+          - PASSED
+          - SKIPPED
+          - FAILED
+        reason:
+          type: string
+      required:
+      - endedAt
+      - outcome
+      - reason
     BackupList:
       type: object
       properties:
@@ -11240,6 +11262,8 @@ components:
           $ref: '#/components/schemas/BackupProgress'
         next:
           type: string
+        drill:
+          $ref: '#/components/schemas/BackupDrill'
         backups:
           type: array
           items:
@@ -11287,6 +11311,8 @@ components:
         verifyDays:
           type: integer
           format: int32
+        drill:
+          type: string
       required:
       - repository
       - schedule
@@ -11296,6 +11322,7 @@ components:
       - spoolMib
       - seconds
       - verifyDays
+      - drill
     BackupProgress:
       type: object
       properties:
@@ -12693,6 +12720,8 @@ components:
           type: string
         use:
           $ref: '#/components/schemas/ClientUse'
+        replaced:
+          type: boolean
         obstacle:
           type: string
       required:
@@ -12701,6 +12730,7 @@ components:
       - blocked
       - stoppedOnRequest
       - use
+      - replaced
     KeepPlan:
       type: object
       properties:
@@ -13804,10 +13834,13 @@ components:
         scrubDays:
           type: integer
           format: int32
+        drillChosen:
+          type: boolean
       required:
       - bootWaitSeconds
       - drill
       - scrubDays
+      - drillChosen
     ReplicaPlan:
       type: object
       properties:

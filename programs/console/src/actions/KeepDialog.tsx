@@ -85,8 +85,10 @@ function Comparison({ nodes }: { nodes: Facts[] }) {
           last: formatTime(use.last * 1000, utc),
         });
   const rows = {
-    data: ({ copy = 'NONE', use }: Facts) =>
-      t(copy === 'OLD' && use.seconds > 0 ? 'keep.diverged' : `keep.copy.${copy}`),
+    data: ({ copy = 'NONE', use, replaced }: Facts) => {
+      if (replaced) return t('keep.replaced');
+      return t(copy === 'OLD' && use.seconds > 0 ? 'keep.diverged' : `keep.copy.${copy}`);
+    },
     lastPrimary,
     use: used,
   };
@@ -131,12 +133,14 @@ function Consequences({ plan }: { plan: Plan }) {
   const { kept, other, stopsOther } = plan;
   const names = { node: kept.node, peer: other.node };
   if (plan.outcome === 'UNCHANGED') return <p role="status">{t('keep.unchanged', names)}</p>;
-  const isStarted = roleOf(other) === 'STOP' && !other.stoppedOnRequest;
+  const isStarted =
+    roleOf(other) === 'STOP' && (!other.stoppedOnRequest || kept.replaced || other.replaced);
   const staysStopped = other.copy === 'NONE' && serves(other) && serves(kept);
   const resyncs = (stopsOther && !staysStopped) || isStarted || roleOf(other) === 'WAIT';
   const warnings = [
     ...(other.copy ? [] : [t('keep.cutOff', names)]),
-    ...(kept.copy === 'MIXED' ? [t('keep.corrupt', names)] : []),
+    ...(kept.replaced ? [t('keep.unchecked', names)] : []),
+    ...(kept.copy === 'MIXED' && !kept.replaced ? [t('keep.corrupt', names)] : []),
     ...(kept.copy === 'NONE' ? [] : [t('keep.loss', names)]),
   ];
   return (

@@ -178,7 +178,7 @@ public final class ControlOperations {
     public static final Operation<Done> KEEP_HERE =
             SUBJECT.unauditedPeerAction("keep here")
                     .summary("make this node the primary of a mirror at once")
-                    .withModuleAndAuthor()
+                    .withModuleAndAuthor(FULLSYNC)
                     .add();
 
     public static final Operation<Done> KEEP_YIELD =

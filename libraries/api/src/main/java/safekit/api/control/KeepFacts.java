@@ -22,6 +22,7 @@ import safekit.core.ha.generation.ClientUse;
  * @param stoppedOnRequest whether an administrator has stopped the module there
  * @param lastPrimary when its log last shows it as primary; absent if the log does not
  * @param use by clients, since the nodes separated
+ * @param replaced whether its files are on another volume than before, or its image was repaired
  * @param obstacle why the node could not start the application now; absent if nothing is known
  */
 public record KeepFacts(
@@ -32,6 +33,7 @@ public record KeepFacts(
         boolean stoppedOnRequest,
         @Nullable String lastPrimary,
         ClientUse use,
+        boolean replaced,
         @Nullable String obstacle)
         implements Result {
 
@@ -49,11 +51,18 @@ public record KeepFacts(
                 condition.end() == Condition.End.ORDERED,
                 lastPrimary == null ? null : lastPrimary.toString(),
                 condition.use(),
+                false,
                 condition.localHold());
     }
 
     public KeepFacts withObstacle(@Nullable String why) {
-        return new KeepFacts(node, state, copy, blocked, stoppedOnRequest, lastPrimary, use, why);
+        return new KeepFacts(
+                node, state, copy, blocked, stoppedOnRequest, lastPrimary, use, replaced, why);
+    }
+
+    public KeepFacts asReplaced() {
+        return new KeepFacts(
+                node, state, copy, blocked, stoppedOnRequest, lastPrimary, use, true, obstacle);
     }
 
     public static KeepFacts unreachable(String node) {
@@ -65,6 +74,7 @@ public record KeepFacts(
                 false,
                 null,
                 ClientUse.NONE,
+                false,
                 null);
     }
 
@@ -85,18 +95,23 @@ public record KeepFacts(
             return;
         }
         out.line(
-                switch (copy) {
-                    case NONE -> "  The module replicates no data.";
-                    case NEW -> "  It has never been primary, and has never received the data.";
-                    case GOOD ->
-                            "  Its data is complete, and may have changes that the other node lacks.";
-                    case SAME -> "  It had the same data as the other node when they separated.";
-                    case OLD ->
-                            use.any()
-                                    ? "  Its data has diverged from that of the other node."
-                                    : "  Its data is older than that of the other node.";
-                    case MIXED -> "  Its data is incomplete, because a resync was interrupted.";
-                });
+                replaced
+                        ? "  Its volume was replaced or its image repaired, so its data is unknown."
+                        : switch (copy) {
+                            case NONE -> "  The module replicates no data.";
+                            case NEW ->
+                                    "  It has never been primary, and has never received the data.";
+                            case GOOD ->
+                                    "  Its data is complete, and may have changes that the other node lacks.";
+                            case SAME ->
+                                    "  It had the same data as the other node when they separated.";
+                            case OLD ->
+                                    use.any()
+                                            ? "  Its data has diverged from that of the other node."
+                                            : "  Its data is older than that of the other node.";
+                            case MIXED ->
+                                    "  Its data is incomplete, because a resync was interrupted.";
+                        });
         if (serves()) {
             out.line("  It is primary now.");
         } else if (lastPrimary == null) {

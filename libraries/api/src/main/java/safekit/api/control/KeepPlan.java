@@ -44,8 +44,13 @@ public record KeepPlan(
                             keepOther);
         }
         boolean complete =
-                other.copy() == Copy.GOOD || other.copy() == Copy.SAME || other.copy() == Copy.OLD;
-        if ((kept.copy() == Copy.MIXED || kept.copy() == Copy.NEW) && complete) {
+                !other.replaced()
+                        && (other.copy() == Copy.GOOD
+                                || other.copy() == Copy.SAME
+                                || other.copy() == Copy.OLD);
+        if ((kept.copy() == Copy.MIXED || kept.copy() == Copy.NEW)
+                && !kept.replaced()
+                && complete) {
             throw new CommandFailed(
                             Code.CONFLICT, kept.node() + " has no complete copy of the data")
                     .advise("keep the node that has one, with %s", keepOther);
@@ -58,8 +63,12 @@ public record KeepPlan(
         if (connected && kept.serves() && other.role().equals("SECOND")) {
             return new KeepPlan(module, kept, other, false, Outcome.UNCHANGED);
         }
-        boolean stopsOther = other.serves() || other.role().equals("SECOND") || mayPromote(other);
-        if (stopsOther && kept.obstacle() != null) {
+        boolean stopsOther =
+                other.serves()
+                        || other.role().equals("SECOND")
+                        || mayPromote(other)
+                        || (kept.replaced() && other.role().equals("WAIT"));
+        if ((stopsOther || kept.replaced()) && kept.obstacle() != null) {
             throw new CommandFailed(
                             Code.CONFLICT,
                             "%s cannot start on %s now".formatted(module, kept.node()))
@@ -95,14 +104,21 @@ public record KeepPlan(
     }
 
     /**
-     * A module that an administrator has stopped stays stopped. So does the loser of a split brain
-     * without replicated data: it has no outdated copy to hold it back, and would start again.
+     * A module that an administrator has stopped stays stopped, unless that was to replace data. So
+     * does the loser of a split brain without replicated data: it has no outdated copy to hold it
+     * back, and would start again.
      */
     public boolean startsOther() {
         if (other.copy() == Copy.NONE && other.serves() && kept.serves()) {
             return false;
         }
-        return stopsOther || (other.role().equals("STOP") && !other.stoppedOnRequest());
+        return stopsOther
+                || (other.role().equals("STOP") && (!other.stoppedOnRequest() || comparesAll()));
+    }
+
+    /** Whether the logs of changes say nothing about the data, which must be compared in full. */
+    public boolean comparesAll() {
+        return kept.replaced() || other.replaced();
     }
 
     /** Whether the other node resyncs without a further command. */
@@ -159,7 +175,11 @@ public record KeepPlan(
                     "make sure that %s is powered off. If it is only cut off, both nodes may run the application."
                             .formatted(other.node()));
         }
-        if (kept.copy() == Copy.MIXED) {
+        if (kept.replaced()) {
+            warnings.add(
+                    "the application continues with whatever %s has now. Check those files first."
+                            .formatted(kept.node()));
+        } else if (kept.copy() == Copy.MIXED) {
             warnings.add("the application may find the data of %s corrupt.".formatted(kept.node()));
         }
         if (kept.copy() != Copy.NONE) {

@@ -177,8 +177,8 @@ class ImageDamageTest extends OnTwoNodes {
 
         node1.order("module", "stop").order("rfs", "open");
         sh(node1, "e2fsck -fy " + IMAGE + " || test $? = 1");
-        node1.order("primforce").becomes("ALONE Ready");
-        node2.start().becomes("SECOND Ready");
+        node1.order("keep", "node1", "--yes");
+        node2.becomes("SECOND Ready");
         assertThat(sh(node1, "cat replicated/files/70")).isEqualTo("70\n");
         awaitDamage(node1, 0);
     }

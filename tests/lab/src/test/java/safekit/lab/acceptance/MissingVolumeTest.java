@@ -80,6 +80,8 @@ class MissingVolumeTest extends OnTwoNodes {
                 .containsOnlyOnce("safekit start");
         isRefused(node2, "start");
         isRefused(node2, "second", "fullsync");
+        assertThat(node1.attempt("keep", "node1", "--dry-run", "-o", "json").out())
+                .doesNotContain("\"replaced\":true");
         assertThat(node2.sh("ls replicated").out()).isEmpty();
 
         node2.sh("mount " + node2.replicated()).orThrow();
@@ -97,9 +99,26 @@ class MissingVolumeTest extends OnTwoNodes {
         node2.order("rfs", "open");
         node2.sh("umount replicated && mkdir new && mount --bind new replicated").orThrow();
         isRefused(node2, "second");
-        node2.order("second", "fullsync").becomes("SECOND Ready");
+        assertThat(node1.attempt("keep", "node2", "--yes").err()).contains(question(node2));
+        node1.order("keep", "node1", "--yes");
+        node2.becomes("SECOND Ready");
         assertThat(node2.sh("cat new/copied").out()).isEqualTo("kept\n");
         node2.stop().becomes("STOP NotReady").start().becomes("SECOND Ready");
+    }
+
+    @Test
+    @Order(5)
+    void the_data_of_a_new_volume_is_kept_with_the_same_command() {
+        pair.firstAlone();
+        node2.order("rfs", "open");
+        node2.sh("umount replicated && mkdir restored && mount --bind restored replicated")
+                .orThrow();
+        node2.sh("echo restored > replicated/copied").orThrow();
+        assertThat(node1.attempt("keep", "node2", "--dry-run", "-o", "json").out())
+                .containsOnlyOnce("\"replaced\":true");
+
+        node1.order("keep", "node2", "--yes").becomes("SECOND Ready");
+        assertThat(node1.sh("cat replicated/copied").out()).isEqualTo("restored\n");
     }
 
     private static void rebootWithoutVolume(Node node) {

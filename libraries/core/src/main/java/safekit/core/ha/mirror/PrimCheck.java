@@ -11,7 +11,6 @@ import safekit.core.ha.generation.Standing;
 
 /** Finds the reasons to refuse the command {@code prim} on a node whose peer has answered. */
 record PrimCheck(Node node, Heartbeat peer, GenerationComparison comparison) {
-    static final String FORCE_ADVICE = "force it with: safekit primforce -m " + LogLine.MODULE;
 
     static final String ADDRESS_TAKEN =
             "another machine answers for the virtual IP address; if that is the other node, stop the module there or power it off";
@@ -31,6 +30,11 @@ record PrimCheck(Node node, Heartbeat peer, GenerationComparison comparison) {
                     .formatted(rule, LogLine.MODULE);
         }
         return node.disk.hangs() ? DiskMonitor.HANGS : "";
+    }
+
+    static String forceAdvice(Node node) {
+        return "force it with: safekit keep %s -m %s"
+                .formatted(node.settings().name(), LogLine.MODULE);
     }
 
     /** Why even {@code primforce} is refused, or null. */
@@ -61,11 +65,11 @@ record PrimCheck(Node node, Heartbeat peer, GenerationComparison comparison) {
         }
         if (isPeerAhead()) {
             return "the peer holds newer data (%s), which this command would discard; start the peer instead, or %s"
-                    .formatted(comparison.relation(), FORCE_ADVICE);
+                    .formatted(comparison.relation(), forceAdvice(node));
         }
         if (node.settings().replicated() && mayLackWrites()) {
             return "the peer may have writes that this node lacks; start the peer instead, or "
-                    + FORCE_ADVICE;
+                    + forceAdvice(node);
         }
         return null;
     }

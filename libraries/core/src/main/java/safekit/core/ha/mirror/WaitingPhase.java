@@ -167,7 +167,10 @@ final class WaitingPhase extends StartupPhase {
             if (refusal != null) {
                 refusePrim(
                         "%s; if %s is off and you accept losing its latest changes, %s"
-                                .formatted(refusal, settings().peerName(), PrimCheck.FORCE_ADVICE));
+                                .formatted(
+                                        refusal,
+                                        settings().peerName(),
+                                        PrimCheck.forceAdvice(node)));
                 return;
             }
             if (!node.permit.isGranted()) {

@@ -56,7 +56,7 @@ public record ImageProblems(String module, String directory) {
     }
 
     /** The check before a mount has found damage. The repair begins with a copy of the image. */
-    public Problem damaged(String finding) {
+    public Problem damaged(String finding, String node) {
         String image = CommandText.shellWord(directory + "/" + Image.FILE);
         return of(ProblemCode.IMAGE_DAMAGED)
                 .with("finding", finding)
@@ -65,7 +65,7 @@ public record ImageProblems(String module, String directory) {
                         Fix.run("safekit rfs open -m " + module),
                         Fix.run("cp --sparse=always --backup=numbered %s /root/".formatted(image)),
                         Fix.run("e2fsck -f " + image),
-                        Fix.run("safekit primforce -m " + module));
+                        Fix.run("safekit keep %s -m %s".formatted(node, module)));
     }
 
     /** The image could not write its cache when it was unmounted at this time. */

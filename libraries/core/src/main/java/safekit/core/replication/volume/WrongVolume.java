@@ -87,7 +87,10 @@ public record WrongVolume(String directory, Mark mark, List<String> toMount) {
     public boolean isAcceptedBy(ModuleCommand order) {
         boolean discards =
                 order.command() == Command.second && (order.fullsync() || order.since() != 0);
-        return toMount.isEmpty() && (discards || order.command() == Command.primforce);
+        boolean keeps =
+                order.command() == Command.primforce
+                        || (order.command() == Command.keep && order.fullsync());
+        return toMount.isEmpty() && (discards || keeps);
     }
 
     /** The question that status, the log and a refused start all begin with. */

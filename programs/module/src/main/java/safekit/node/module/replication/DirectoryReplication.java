@@ -117,7 +117,11 @@ public final class DirectoryReplication implements Replication {
                         discard);
         var checks =
                 new ImageChecks(
-                        home, journal, generation, e -> Objects.requireNonNull(events).raise(e));
+                        home,
+                        setup.settings().name(),
+                        journal,
+                        generation,
+                        e -> Objects.requireNonNull(events).raise(e));
         images = new Images(home, rfs, served, journal, checks);
         writeback = new WritebackVolumes(setup.home(), served);
         Files.deleteIfExists(setup.home().opened());

@@ -24,6 +24,7 @@ import safekit.node.script.ImageScript;
  */
 record ImageChecks(
         ModuleHome module,
+        String node,
         Journal journal,
         Supplier<GenerationRecord> generation,
         Consumer<LongFunction<Event>> machine) {
@@ -57,7 +58,7 @@ record ImageChecks(
         journal.ofTask(Message.PRINT_EVENT.line(text).from("heart"));
         machine.accept(Event.DamageFound::new);
         ProblemFile.damage(module)
-                .write(List.of(new ImageProblems(module.name(), directory).damaged(finding)));
+                .write(List.of(new ImageProblems(module.name(), directory).damaged(finding, node)));
         throw new IOException(text);
     }
 

@@ -1,6 +1,7 @@
 package safekit.node.admin.control;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,6 +29,9 @@ import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.operation.TimedTasks;
 import safekit.node.admin.platform.proxy.Records;
 import safekit.node.admin.platform.table.LocalModules;
+import safekit.node.admin.platform.volume.Volumes;
+import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemFile;
 import safekit.node.store.Dates;
 import safekit.node.store.LogEntry;
 
@@ -106,7 +110,7 @@ record KeepHandlers(
             nodes.stop(other, 0);
         }
         try {
-            nodes.run(plan.kept().node(), ControlOperations.KEEP_HERE.arguments(), "is primary");
+            nodes.keep(plan.kept().node(), plan.kept().replaced());
         } catch (CommandFailed failed) {
             if (plan.stopsOther()) {
                 call.warn(
@@ -118,7 +122,9 @@ record KeepHandlers(
         if (plan.outdatesOther()) {
             outdate(plan, nodes, call);
         }
-        if (plan.startsOther()) {
+        if (plan.startsOther() && plan.comparesAll()) {
+            nodes.resyncFully(other);
+        } else if (plan.startsOther()) {
             nodes.start(other);
         }
         if (plan.resyncsOther()) {
@@ -224,35 +230,48 @@ record KeepHandlers(
         KeepFacts facts =
                 KeepFacts.of(
                         context.cluster().required().ownNode(), condition, lastPrimary(module));
-        return facts.obstacle() != null
-                ? facts
-                : facts.withObstacle(refusal(condition.is(ModuleState.STOP), call));
+        return facts.obstacle() != null ? facts : inspected(facts, call);
     }
 
-    /** Why safeadmin would refuse {@code keep here}, whose own guards must change nothing. */
-    private @Nullable String refusal(boolean stopped, Call call) {
+    /** Adds why safeadmin would refuse {@code keep here}, whose own guards must change nothing. */
+    private KeepFacts inspected(KeepFacts facts, Call call) {
         try {
             String module = call.module();
             Call asKeep = call.nested(ControlOperations.KEEP.forModule(module));
             context.handlers().runGuards(ControlOperations.KEEP_HERE, asKeep);
-            if (!stopped) {
-                return null;
-            }
-            ModuleCommand keep = ModuleCommand.by("safeadmin", Command.keep);
-            String unmet =
-                    checks.start(
+            return !facts.role().equals(ModuleState.STOP.name())
+                    ? facts
+                    : checks.start(
                                     "the start conditions of " + module,
                                     CHECK_TIMEOUT,
-                                    () -> context.supervisor().startObstacle(module, keep))
+                                    () -> withStartConditions(facts, module))
                             .await();
-            return unmet.isEmpty() ? null : unmet;
         } catch (CommandFailed refused) {
-            return refused.sentence();
+            return facts.withObstacle(refused.sentence());
         } catch (TimeoutException late) {
-            return "its disk does not answer";
+            return facts.withObstacle("its disk does not answer");
         } catch (IOException unreadable) {
-            return "its start conditions cannot be checked: " + unreadable.getMessage();
+            return facts.withObstacle(
+                    "its start conditions cannot be checked: " + unreadable.getMessage());
         }
+    }
+
+    /**
+     * A volume that is only not mounted does not count as replaced, and an empty one is not kept.
+     */
+    private KeepFacts withStartConditions(KeepFacts facts, String module)
+            throws IOException, CommandFailed {
+        ModuleHome home = context.modules().home(module);
+        Volumes volumes = Volumes.inspect(home, context.modules().requiredConfig(module));
+        boolean hasNewVolume = volumes.areReplaced();
+        boolean isRepaired =
+                Files.exists(home.opened()) && !ProblemFile.damage(home).read().isEmpty();
+        var keep =
+                new ModuleCommand(
+                        Command.keep, hasNewVolume && volumes.haveOtherData(), "", false, "");
+        String unmet = context.supervisor().startObstacle(module, keep);
+        return (hasNewVolume || isRepaired ? facts.asReplaced() : facts)
+                .withObstacle(unmet.isEmpty() ? null : unmet);
     }
 
     private @Nullable Instant lastPrimary(String module) {

@@ -81,6 +81,22 @@ public record NodeControl(DaemonContext context, Call call) {
         run(node, ControlOperations.START.arguments(), "is starting");
     }
 
+    /**
+     * Makes the node primary, whatever the other one has.
+     *
+     * @param isReplaced whether it accepts directories that it does not recognize
+     */
+    public void keep(String node, boolean isReplaced) throws CommandFailed {
+        var keep = ControlOperations.KEEP_HERE.arguments();
+        run(node, keep.with(ControlOperations.FULLSYNC, isReplaced), "is primary");
+    }
+
+    /** Starts a secondary whose data may be unrelated to the primary's. */
+    public void resyncFully(String node) throws CommandFailed {
+        var second = ControlOperations.SECOND.arguments().with(ControlOperations.FULLSYNC, true);
+        run(node, second, "is starting");
+    }
+
     /** Waits for this many seconds; 0 means no limit. */
     public void awaitReady(String node, int seconds) throws CommandFailed {
         run(

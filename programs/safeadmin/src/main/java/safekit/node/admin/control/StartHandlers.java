@@ -56,7 +56,10 @@ record StartHandlers(
         if (context.runs(module.name())) {
             new ModuleCommands(context).send(ModuleCommands.order(Command.keep, false, call), call);
         } else {
-            launch(module, new Start(Command.keep, false, false, 0), call);
+            launch(
+                    module,
+                    new Start(Command.keep, call.has(ControlOperations.FULLSYNC), false, 0),
+                    call);
         }
         transition.follow(now -> now.isReady() && now.state().serves(), call);
     }

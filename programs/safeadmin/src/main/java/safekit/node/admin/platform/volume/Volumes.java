@@ -91,6 +91,24 @@ public final class Volumes {
                 .toList();
     }
 
+    /** Whether some directory is not recognized, although no volume is known to be unmounted. */
+    public boolean areReplaced() {
+        return !wrong.isEmpty()
+                && unmounted().isEmpty()
+                && wrong.stream().allMatch(each -> each.toMount().isEmpty());
+    }
+
+    /** Whether one of the directories that are not recognized has files. */
+    public boolean haveOtherData() throws IOException {
+        for (WrongVolume each : wrong) {
+            if (OptionalFiles.list(Path.of(each.directory()), "*").stream()
+                    .anyMatch(file -> !file.endsWith("lost+found"))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether this directory holds the module's data, as far as that can be known. */
     public boolean isRight(Path directory) {
         return wrong.stream().noneMatch(each -> Path.of(each.directory()).equals(directory));
