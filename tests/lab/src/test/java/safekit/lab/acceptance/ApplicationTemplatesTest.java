@@ -131,6 +131,9 @@ class ApplicationTemplatesTest extends OnServers {
         secondary.second().becomes("SECOND Ready");
         primary.becomes("PRIM Ready").sh(database.opening()).orThrow();
         ask(database, "create table kept (word varchar(9)); insert into kept values ('promise')");
+        if (name.equals("postgresql")) {
+            moves(primary, secondary, directory);
+        }
         Await.until(
                 "its process is found",
                 PROGRESS,
@@ -141,6 +144,19 @@ class ApplicationTemplatesTest extends OnServers {
         node1.boot();
         ends(secondary, database.process() + " ");
         ends(primary, database.process() + " ");
+    }
+
+    /** The module follows its data to another directory, as after a major upgrade. */
+    private static void moves(Node primary, Node secondary, String directory) {
+        String[] move = {"module", "set-macro", "--yes", "--set", "DIRECTORY=" + directory + "-2"};
+        assertThat(primary.attempt(move).succeeded()).as("a move without data").isFalse();
+        secondary.stop().becomes("STOP NotReady");
+        primary.stop().becomes("STOP NotReady");
+        primary.sh("cp -a %1$s %1$s-2".formatted(directory)).orThrow();
+        primary.order(move).order("keep", primary.name(), "--yes");
+        secondary.start().becomes("SECOND Ready");
+        primary.becomes("PRIM Ready");
+        secondary.sh("test -s %s-2/PG_VERSION".formatted(directory)).orThrow();
     }
 
     private String ask(Database database, String question) {
@@ -173,7 +189,8 @@ class ApplicationTemplatesTest extends OnServers {
     void mariadb_goes_on_with_its_data_after_a_power_off() {
         String making = "mariadb-install-db --user=mysql --datadir=\"$1\"";
         String opening =
-                "mariadb -e 'create user lab; create database lab; grant all on lab.* to lab'";
+                "mariadb -e 'create user lab; create database lab; grant all on lab.* to lab;"
+                        + " set global default_storage_engine = MyISAM'";
         var client = List.of("mariadb", "-h", address("mariadb"), "-ulab", "-Dlab", "-BNe");
         survivesAPowerOff(new Database("mariadb", "mariadbd", making, opening, client));
     }

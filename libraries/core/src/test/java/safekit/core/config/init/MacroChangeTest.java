@@ -71,6 +71,33 @@ class MacroChangeTest {
         assertThat(change(Map.of(name, value)).rejection()).contains(reason);
     }
 
+    @Test
+    void a_new_data_directory_brings_its_configuration_and_unit_but_no_other_answer() {
+        String xml =
+                """
+                <safe>
+                  <macro name="PORT" value="80"/>
+                  <macro name="DIRECTORY" value="/data/15"/>
+                  <macro name="LOGS" value="/logs/15"/>
+                  <macro name="REPLACES" value="db@15"/>
+                  <service mode="mirror">
+                    <heart><heartbeat name="default"/></heart>
+                    <rfs><replicated dir="%DIRECTORY%"/><replicated dir="/logs/15"/></rfs>
+                  </service>
+                </safe>
+                """;
+        var change =
+                new MacroChange(
+                        read(xml),
+                        TemplateDeclaration.read("", TEMPLATE).usable().parameters(),
+                        Map.of("DIRECTORY", "/data/17"));
+        change.follow("PORT=81\nLOGS=/logs/17\nREPLACES=db@17\nCLIENTS=\n");
+
+        assertThat(change.rejection()).isNull();
+        assertThat(change.edit(xml)).isEqualTo(xml.replace("15", "17"));
+        assertThat(change.isDoneIn(read(change.edit(xml)))).isTrue();
+    }
+
     private static MacroChange change(Map<String, String> typed) {
         return new MacroChange(
                 read(XML), TemplateDeclaration.read("", TEMPLATE).usable().parameters(), typed);

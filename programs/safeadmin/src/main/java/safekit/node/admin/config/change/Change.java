@@ -18,6 +18,7 @@ import safekit.node.admin.platform.operation.Handler;
  * @param files the new texts of other files, by their paths; an empty text deletes the file
  * @param source the node whose files an added directory keeps; null if the command line chooses it
  * @param preparation runs when the plan is accepted, before anything is stopped
+ * @param moves whether the added directories take the place of others
  */
 public record Change(
         String summary,
@@ -26,7 +27,19 @@ public record Change(
         boolean restarts,
         Map<String, String> files,
         @Nullable String source,
-        Handler.Action preparation) {
+        Handler.Action preparation,
+        boolean moves) {
+    public Change(
+            String summary,
+            UnaryOperator<String> edit,
+            Predicate<ModuleConfig> isDone,
+            boolean restarts,
+            Map<String, String> files,
+            @Nullable String source,
+            Handler.Action preparation) {
+        this(summary, edit, isDone, restarts, files, source, preparation, false);
+    }
+
     public Change(
             String summary,
             UnaryOperator<String> edit,

@@ -30,6 +30,7 @@ import safekit.api.control.Interruption;
 import safekit.core.config.IpAddress;
 import safekit.core.config.init.MacroChange;
 import safekit.core.config.init.TemplateFiles;
+import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.module.ConfigEdits;
 import safekit.core.config.module.FilledTemplate;
@@ -49,6 +50,7 @@ import safekit.node.admin.control.NodeControl;
 import safekit.node.admin.data.ModuleDataHandlers;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.FreedDirectories;
+import safekit.node.admin.platform.module.SetupScript;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.errd.ModuleServices;
@@ -353,9 +355,18 @@ public final class ChangeHandlers {
         var macros =
                 new MacroChange(
                         active, Template.parametersIn(context.configured(call).current()), typed);
+        String directory = macros.directory();
+        if (directory != null && macros.rejection() == null) {
+            var values = Map.of(TemplateParameter.DIRECTORY, directory);
+            Path files = context.configured(call).active();
+            macros.follow(SetupScript.DISCOVER.run(context.home(), files, values));
+        }
         String rejection = macros.rejection();
         if (rejection != null) {
             throw invalid(rejection);
+        }
+        if (!macros.moves().isEmpty()) {
+            return move(macros, call);
         }
         boolean restarts =
                 macros.needsRestart(
@@ -363,6 +374,31 @@ public final class ChangeHandlers {
         return macros.isDoneIn(active)
                 ? ChangePlan.unchanged(call.module())
                 : run(new Change(macros.summary(), macros::edit, macros::isDoneIn, restarts), call);
+    }
+
+    private ChangePlan move(MacroChange macros, Call call) throws IOException, CommandFailed {
+        String own = context.cluster().required().ownNode();
+        for (String path : macros.moves().values()) {
+            if (!ModuleDataHandlers.count(directory(path)).mayHaveFiles()) {
+                throw invalid("%s has no files in %s".formatted(own, path))
+                        .advise("put the data there first, on the primary");
+            }
+        }
+        var change =
+                new Change(
+                        macros.summary(),
+                        macros::edit,
+                        macros::isDoneIn,
+                        true,
+                        Map.of(),
+                        own,
+                        _ -> {},
+                        true);
+        ChangePlan plan = run(change, call);
+        if (plan.active().isEmpty() && plan.source() != null && !call.has(Common.DRY_RUN)) {
+            call.step("Start it with: safekit keep %s -m %s".formatted(own, call.module()));
+        }
+        return plan;
     }
 
     private ChangePlan addDirectory(Call call) throws IOException, CommandFailed {

@@ -85,7 +85,7 @@ public record ChangeReview(DaemonContext context, Call call) {
                                 ? differences(before, next)
                                 : change.summary().lines().toList());
         String trial = change == null ? xml : withoutNewCheckers(xml, next, change);
-        List<String> paths = addedPaths(before, next);
+        List<String> paths = addedPaths(before, next, change != null && change.moves());
         List<AddedDirectory> added = inspect(paths);
         var effects = new ArrayList<>(paths.isEmpty() ? effects(trial) : List.<Effect>of());
         boolean needsStop =
@@ -251,14 +251,14 @@ public record ChangeReview(DaemonContext context, Call call) {
     }
 
     /** Refuses changes after which the nodes could not tell which of them has the data. */
-    private List<String> addedPaths(ModuleConfig before, ModuleConfig next)
+    private List<String> addedPaths(ModuleConfig before, ModuleConfig next, boolean moves)
             throws IOException, CommandFailed {
         List<Path> old = FreedDirectories.of(before);
         List<Path> all = FreedDirectories.of(next);
         List<String> added =
                 all.stream().filter(each -> !old.contains(each)).map(Path::toString).toList();
         if (before.mode() != next.mode()
-                || (!added.isEmpty() && (old.isEmpty() || !all.containsAll(old)))) {
+                || (!added.isEmpty() && !moves && (old.isEmpty() || !all.containsAll(old)))) {
             throw new CommandFailed(
                             Code.UNSUPPORTED,
                             "a new mode, and a first or moved replicated directory, need manual steps")

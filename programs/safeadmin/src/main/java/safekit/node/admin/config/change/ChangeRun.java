@@ -213,7 +213,9 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
     private void startApplication(List<String> active, Before before)
             throws IOException, CommandFailed {
         for (String node : active) {
-            if (!isLive() || nodes().situation().of(node).is(ModuleState.STOP)) {
+            if (hasMoved(node)) {
+                nodes().keep(node, true);
+            } else if (!isLive() || nodes().situation().of(node).is(ModuleState.STOP)) {
                 nodes().start(node);
             }
         }
@@ -309,7 +311,11 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
     private void startOthers(Before before) throws CommandFailed {
         for (String node : plan.stops().reversed()) {
             if (!plan.active().contains(node)) {
-                nodes().start(node);
+                if (hasMoved(node)) {
+                    nodes().resyncFully(node);
+                } else {
+                    nodes().start(node);
+                }
                 if (before.states().of(node).isReady()) {
                     nodes().awaitReady(node, UNLIMITED);
                 }
@@ -385,6 +391,14 @@ record ChangeRun(DaemonContext context, ChangePlan plan, @Nullable Change change
             call.warn("The rollback needs a restart: " + refused.sentence());
             return false;
         }
+    }
+
+    /** After a move, a stopped node may have no directory by which it recognizes its data. */
+    private boolean hasMoved(String node) throws CommandFailed {
+        return change != null
+                && change.moves()
+                && !plan.active().isEmpty()
+                && nodes().situation().of(node).is(ModuleState.STOP);
     }
 
     private NodeControl nodes() {
