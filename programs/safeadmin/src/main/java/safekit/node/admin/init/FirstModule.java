@@ -287,7 +287,7 @@ public record FirstModule(
                             call,
                             () -> {
                                 answers.template().create(call);
-                                preparation.apply(context.home().module(module), call);
+                                preparation.applyInInit(context.home().module(module), call);
                             });
             delivered = true;
             if (answers.template().imports()) {

@@ -169,6 +169,14 @@ public record Preparation(
         }
     }
 
+    /** Applies it as the last change of init, so that a release on either node can undo it. */
+    void applyInInit(ModuleHome module, Reporter reporter) throws IOException, CommandFailed {
+        apply(module, reporter);
+        if (!services.isEmpty()) {
+            new ChangeRecord(module).finish();
+        }
+    }
+
     /** Changes the services and their cron jobs on this node. */
     public void apply(ModuleHome module, Reporter reporter) throws IOException, CommandFailed {
         for (ServiceDescription each : templates) {
