@@ -4,6 +4,7 @@ import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -168,6 +169,14 @@ public record Preparation(
         }
     }
 
+    /** Applies it as the last change of init, so that a release on either node can undo it. */
+    void applyInInit(ModuleHome module, Reporter reporter) throws IOException, CommandFailed {
+        apply(module, reporter);
+        if (!services.isEmpty()) {
+            new ChangeRecord(module).finish();
+        }
+    }
+
     /** Changes the services and their cron jobs on this node. */
     public void apply(ModuleHome module, Reporter reporter) throws IOException, CommandFailed {
         for (ServiceDescription each : templates) {
@@ -177,9 +186,17 @@ public record Preparation(
         }
         for (var each : crontabs.entrySet()) {
             Path file = Path.of(each.getKey());
-            new ChangeRecord(module)
-                    .addLasting(file, "cron jobs run only where the application does");
-            DurableFile.rewrite(file, each.getValue().getBytes(StandardCharsets.ISO_8859_1));
+            byte[] text = each.getValue().getBytes(StandardCharsets.ISO_8859_1);
+            String change = "cron jobs run only where the application does";
+            var changes = new ChangeRecord(module);
+            if (Files.isSymbolicLink(file)) {
+                changes.addLink(file, file + " runs only where the application does");
+            } else if (ScheduledJobs.isScript(each.getKey())) {
+                changes.add(file, change);
+            } else {
+                changes.addLasting(file, change);
+            }
+            DurableFile.rewrite(file, text);
         }
     }
 
