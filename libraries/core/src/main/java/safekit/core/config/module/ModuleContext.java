@@ -16,9 +16,9 @@ public record ModuleContext(
         String safe,
         String safeVar) {
     /** Ends the name of the module that a promoted replica runs. */
-public static final String SITE_SUFFIX = "-replica";
+    public static final String SITE_SUFFIX = "-replica";
 
-public ModuleContext {
+    public ModuleContext {
         otherModules = List.copyOf(otherModules);
     }
 }

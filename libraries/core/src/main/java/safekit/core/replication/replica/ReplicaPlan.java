@@ -1,7 +1,7 @@
 package safekit.core.replication.replica;
 
-import safekit.core.config.module.ModuleContext;
 import java.util.List;
+import safekit.core.config.module.ModuleContext;
 import safekit.core.config.module.network.ModulePorts;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;

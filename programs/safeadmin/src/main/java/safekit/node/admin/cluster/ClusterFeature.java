@@ -1,9 +1,9 @@
 package safekit.node.admin.cluster;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.ClusterOperations;
 import safekit.core.config.IpAddress;

@@ -1,8 +1,5 @@
 package safekit.node.admin.cluster;
 
-import safekit.node.admin.platform.Repair;
-import java.util.TreeSet;
-import safekit.core.replication.replica.ReplicaPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -23,9 +21,11 @@ import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.health.Fact;
 import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.core.replication.replica.ReplicaPlan;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.Repair;
 import safekit.node.admin.platform.link.NodeNames;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
@@ -139,16 +139,21 @@ record NodeAccess(
     /** An earlier release has given full access to all nodes. */
     List<Repair> repairs() throws IOException, CommandFailed {
         var nodes = new TreeSet<String>();
-        for (String name : context.cluster().current() == null ? List.<String>of() : context.modules().configured()) {
+        for (String name :
+                context.cluster().current() == null
+                        ? List.<String>of()
+                        : context.modules().configured()) {
             ModuleConfig config = context.modules().readable(name);
             if (config != null) {
                 nodes.addAll(unrestricted(context.home().module(name), config));
             }
         }
         return nodes.stream()
-                .map(node -> new Repair(
-                        node + ": it is restricted, so that it can no longer run commands on the pair",
-                        call -> restrict(node, "", call)))
+                .map(node ->
+                        new Repair(
+                                node
+                                        + ": it is restricted, so that it can no longer run commands on the pair",
+                                call -> restrict(node, "", call)))
                 .toList();
     }
 

@@ -2,9 +2,9 @@ package safekit.node.admin.platform.link;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Set;
 import java.util.LinkedHashMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
