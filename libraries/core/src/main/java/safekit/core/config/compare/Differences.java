@@ -125,6 +125,14 @@ public final class Differences {
             // An older version does not report its settings.
             List<Report> reporting =
                     all.stream().filter(each -> !each.module().shared().isEmpty()).toList();
+            if (setting.equals(SharedSettings.ORDER)
+                    && reporting.stream()
+                            .noneMatch(each ->
+                                    SharedSettings.areReordered(
+                                            reporting.getFirst().module().shared(),
+                                            each.module().shared()))) {
+                continue; // Other directories are reported as such.
+            }
             boolean isCommit = setting.equals(SharedSettings.COMMIT);
             String absent = isCommit ? Rfs.Commit.WRITE.word() : "none";
             List<Group> groups =

@@ -17,6 +17,7 @@ import safekit.core.config.module.network.Farm;
 import safekit.core.config.module.network.Fencing;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.network.WitnessConfig;
+import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
 
 /**
@@ -36,6 +37,11 @@ public final class SharedSettings {
 
     /** Reported only for a module that has a witness. */
     public static final String WITNESS = "witnesses";
+
+    private static final String DIRECTORIES = "replicated directories";
+
+    /** Reported only for several directories. */
+    static final String ORDER = "orders of the directories";
 
     private static final String FENCING = "fencing settings";
 
@@ -66,7 +72,14 @@ public final class SharedSettings {
         Heart heart = config.heart();
         if (heart != null) {
             settings.put("heartbeats", heartbeats(heart));
-            settings.put("replicated directories", directories(config));
+            settings.put(DIRECTORIES, directories(config));
+            if (config.directories().size() > 1) {
+                settings.put(
+                        ORDER,
+                        config.directories().stream()
+                                .map(ReplicatedDirectory::directory)
+                                .collect(Collectors.joining(", ")));
+            }
             Arbiter arbiter = heart.arbiter();
             if (arbiter != null) {
                 String timeout = millis(arbiter.timeout());
@@ -166,6 +179,17 @@ public final class SharedSettings {
         return port(farm.configuredPort())
                 + "%s, lost after %d and %d"
                         .formatted(millis(farm.pulse()), farm.mlostCount(), farm.slostCount());
+    }
+
+    /**
+     * Whether two nodes list the same directories in different orders. Replication identifies a
+     * directory by its position, so it would exchange their contents.
+     */
+    public static boolean areReordered(Map<String, String> one, Map<String, String> other) {
+        return one.containsKey(ORDER)
+                && other.containsKey(ORDER)
+                && Objects.equals(one.get(DIRECTORIES), other.get(DIRECTORIES))
+                && !one.get(ORDER).equals(other.get(ORDER));
     }
 
     /** Whether a module with these settings has this virtual IP address. */

@@ -48,6 +48,22 @@ class DifferencesTest {
     }
 
     @Test
+    void the_same_directories_in_another_order_differ() {
+        Map<String, String> first = withRfs("><replicated dir='/a'/><replicated dir='/b'/");
+        Map<String, String> turned = withRfs("><replicated dir='/b'/><replicated dir='/a'/");
+        Map<String, String> other = withRfs("><replicated dir='/c'/");
+        assertThat(SharedSettings.areReordered(first, turned)).isTrue();
+        assertThat(SharedSettings.areReordered(first, first)).isFalse();
+        assertThat(SharedSettings.areReordered(first, other)).isFalse();
+        assertThat(texts(node("node1", web(1, 5, first)), node("node2", web(1, 5, turned))))
+                .singleElement()
+                .asString()
+                .contains("/a, /b, /data", "/b, /a, /data");
+        assertThat(texts(node("node1", web(1, 5, first)), node("node2", web(1, 5, other))))
+                .hasSize(1);
+    }
+
+    @Test
     void the_default_commit_mode_is_not_reported_so_older_versions_agree_with_it() {
         assertThat(withRfs("commit='write'"))
                 .containsOnlyKeys("key", "heartbeats", "replicated directories");

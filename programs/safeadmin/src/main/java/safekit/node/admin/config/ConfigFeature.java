@@ -2,9 +2,13 @@ package safekit.node.admin.config;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.ArbiterOperations;
+import safekit.core.config.compare.SharedSettings;
+import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.farm.MemberTable;
+import safekit.core.ha.mirror.ModuleCommand;
 import safekit.node.admin.config.change.ChangeHandlers;
 import safekit.node.admin.config.delivery.DeliveryReceiver;
 import safekit.node.admin.config.delivery.MissedConfigurations;
@@ -17,7 +21,9 @@ import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.Repair;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.supervision.StartObstacle;
 import safekit.node.admin.platform.table.MirrorPairs;
+import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
 
 /** Installs modules and applies their configurations. */
@@ -82,6 +88,26 @@ public final class ConfigFeature implements Feature {
     @Override
     public void membersChanged() {
         missed.membersChanged();
+    }
+
+    @Override
+    public List<StartObstacle> startObstacles(ModuleHome module, ModuleCommand command)
+            throws IOException {
+        ModuleConfig config = context.modules().readable(module.name());
+        Map<String, String> own = config == null ? Map.of() : SharedSettings.of(config, null);
+        for (MemberTable table : context.members().others()) {
+            for (MemberTable.Module each : table.modules()) {
+                if (each.name().equals(module.name())
+                        && SharedSettings.areReordered(own, each.shared())) {
+                    return List.of(
+                            new StartObstacle(
+                                    StartObstacle.Kind.OTHER_ORDER,
+                                    "%s lists the replicated directories in another order. On the node with the current data, run: safekit module apply -m %s"
+                                            .formatted(table.confinfo().node(), module.name())));
+                }
+            }
+        }
+        return List.of();
     }
 
     @Override

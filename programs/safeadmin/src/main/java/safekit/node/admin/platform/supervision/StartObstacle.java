@@ -12,6 +12,7 @@ public record StartObstacle(Kind kind, String reason) {
     public enum Kind {
         LEAVES_THE_CLUSTER,
         RUNS_ELSEWHERE,
-        INCOMPLETE_DATA
+        INCOMPLETE_DATA,
+        OTHER_ORDER
     }
 }
