@@ -7,6 +7,7 @@ import safekit.api.catalog.ControlOperations;
 import safekit.core.ha.mirror.Command;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
@@ -21,6 +22,8 @@ import safekit.node.order.ModuleCommandCodec;
 
 /** Stops modules on this node. */
 record StopHandlers(DaemonContext context, BootStarts boots, Records records) {
+    private static final Duration TO_EXIT = Duration.ofSeconds(5);
+
     void register(Handlers handlers) {
         handlers.addAction(ControlOperations.STOP, this::stop);
         handlers.addAction(ControlOperations.FORCESTOP, this::forceStop);
@@ -44,8 +47,11 @@ record StopHandlers(DaemonContext context, BootStarts boots, Records records) {
         try {
             new ModuleCommands(context).send(ModuleCommands.order(Command.stop, false, call), call);
         } catch (IOException | CommandFailed e) {
-            // If the process has died meanwhile, this also cancels its restart.
-            if (context.supervisor().isStopped(name)) {
+            // If the process has died meanwhile, this also cancels its restart. One that was
+            // already stopping closes the connection just before it exits.
+            Duration limit = e instanceof IOException ? TO_EXIT : Duration.ZERO;
+            if (Poll.until(
+                    limit, Duration.ofMillis(50), () -> context.supervisor().isStopped(name))) {
                 return;
             }
             throw e;
