@@ -27,8 +27,6 @@ import safekit.core.replication.volume.ReplicationFailure;
 import safekit.linux.clock.BootClock;
 import safekit.linux.fuse.FuseOptions;
 import safekit.linux.mount.WriteProtection;
-import safekit.linux.process.OpenPaths;
-import safekit.linux.process.ProcessEntry;
 import safekit.node.home.ModuleHome;
 import safekit.node.module.report.Journal;
 import safekit.node.problem.ProblemFile;
@@ -49,7 +47,6 @@ import safekit.replication.settings.StreamStatistics;
  * A mirror without {@code <rfs>} has no directories.
  */
 public final class DirectoryReplication implements Replication {
-    private static final String SAFEADMIN = "safekit.node.admin.Main";
 
     private final ReplicationSettings settings;
     private final Supplier<GenerationRecord> generation;
@@ -317,24 +314,6 @@ public final class DirectoryReplication implements Replication {
         return engine().refused();
     }
 
-    /** Warns about processes with open files in the directories, which would bypass the mount. */
-    private void warnOfUsers() {
-        try {
-            for (int i = 0; i < rfs.directories().size(); i++) {
-                for (ProcessEntry process : OpenPaths.users(served.path(i))) {
-                    if (process.arguments().stream().anyMatch(each -> each.endsWith(SAFEADMIN))) {
-                        continue; // Its health check reads the owners of the files.
-                    }
-                    journal.ofTask(
-                            Message.USED_BY_PROCESS.line(
-                                    process.id(), process.name(), served.path(i)));
-                }
-            }
-        } catch (IOException unreadable) {
-            journal.trace("open files cannot be listed: " + unreadable.getMessage(), 0);
-        }
-    }
-
     /**
      * Checks the paths in {@code <tocheck>}. When one is missing, the file system with the data is
      * probably not mounted.
@@ -342,7 +321,7 @@ public final class DirectoryReplication implements Replication {
     @Override
     public void check() throws IOException {
         probe.awaitFirstRound();
-        warnOfUsers();
+        OpenDirectories.warn(served.paths(), journal);
         for (int i = 0; i < rfs.directories().size(); i++) {
             for (String relative : rfs.directories().get(i).mustExist()) {
                 if (!served.exists(i, relative)) {

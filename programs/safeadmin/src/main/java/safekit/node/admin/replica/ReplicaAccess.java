@@ -27,7 +27,7 @@ import safekit.node.cluster.Cluster;
  */
 record ReplicaAccess(Nodes nodes, Replicas replicas) implements RestrictedShare {
     private static final Set<String> OF_THE_PAIR =
-            Set.of("plan", "mount", Replicas.CONSENT, Replicas.NOTICE);
+            Set.of("plan", Replicas.MOUNT, Replicas.CONSENT, Replicas.NOTICE);
 
     void register(Handlers handlers) {
         replicas.entries().shareWithRestricted(SharedTargets.REPLICA, this);

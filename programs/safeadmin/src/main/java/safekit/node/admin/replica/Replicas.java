@@ -34,6 +34,7 @@ record Replicas(SharedEntries entries) {
 
     private static final int MAX_MARKS = 20;
 
+    static final String MOUNT = "mount";
     static final String CONSENT = "consent";
     static final String NOTICE = "notice";
 
@@ -117,7 +118,7 @@ record Replicas(SharedEntries entries) {
         entries.put(key(module, "plan"), plan == null ? null : Json.write(plan));
         if (plan == null) {
             for (String name :
-                    List.of("options", "drill", "scrub", "marks", "mount", CONSENT, NOTICE)) {
+                    List.of("options", "drill", "scrub", "marks", MOUNT, CONSENT, NOTICE)) {
                 entries.put(key(module, name), null);
             }
         }
@@ -192,13 +193,13 @@ record Replicas(SharedEntries entries) {
 
     MountOptions mountOptions(String module) throws IOException {
         return Objects.requireNonNullElse(
-                read(MountOptions.class, module, "mount"), MountOptions.NONE);
+                read(MountOptions.class, module, MOUNT), MountOptions.NONE);
     }
 
     void setMountOptions(String module, MountOptions options) throws IOException {
         if (!options.equals(mountOptions(module))) {
             entries.put(
-                    key(module, "mount"),
+                    key(module, MOUNT),
                     options.equals(MountOptions.NONE) ? null : Json.write(options));
         }
     }
