@@ -64,8 +64,8 @@ public final class DirectoryUsers {
                 if (access != null) {
                     users.put(process, access);
                 }
-            } catch (IOException | UncheckedIOException ended) {
-                continue; // It has nothing open any more.
+            } catch (IOException | UncheckedIOException _) {
+                // It has ended, so it has nothing open any more.
             }
         }
         return users;

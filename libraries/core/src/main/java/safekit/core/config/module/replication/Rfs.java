@@ -19,8 +19,8 @@ import safekit.core.config.xml.Source;
  * {@code <rfs>}: the replicated directories and how they are replicated. If {@code flow} is null,
  * replication uses the network of the heartbeat {@code flow} or of the first one. SafeKit 8 does
  * not have {@code <local>}, {@code <unencrypted>}, {@code commit}, {@code writeback}, {@code
- * verify_days}, {@code stalltimeout} and {@code compression}. ACLs are replicated whatever {@code
- * acl} is; earlier releases obeyed it.
+ * verify_days}, the stall timeout and {@code compression}. ACLs are replicated whatever {@code acl}
+ * is; earlier releases obeyed it.
  */
 public record Rfs(
         @Child(name = "flow", live = true) @Nullable LanReference flow,
