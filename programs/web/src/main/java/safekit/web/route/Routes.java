@@ -35,8 +35,6 @@ public final class Routes {
             POST   /cluster/config/apply                  | -G
             POST   /cluster/config/apply-local            | cluster config
             GET    /cluster/config/signatures             | cluster confinfo
-            POST   /cluster/restrict                      | cluster restrict
-            POST   /cluster/trust                         | cluster trust
             POST   /cluster/key                           | cluster genkey
             DELETE /cluster/key                           | cluster delkey
             GET    /templates                             | module templates

@@ -31,8 +31,11 @@ public record ScheduledJobs(Collection<String> users, Collection<String> directo
             Pattern.compile("#!\\s*\\S*/(?:env\\s+)?(?:ba|da|k|z)?sh(?:\\s.*)?");
 
     /** The account of su, sudo, runuser or start-stop-daemon. */
-    private static final String AS_USER =
-            "(?:\\b(?:su|runuser)\\s(?:.*\\s)?|\\bsudo\\s(?:.*\\s)?-\\w*u\\s*|--chuid[=\\s]+)[\"']?%s(?![\\w./-])";
+    private static Pattern asUser(String name) {
+        return Pattern.compile(
+                "(?:\\b(?:su|runuser)\\s(?:.*\\s)?|\\bsudo\\s(?:.*\\s)?-\\w*u\\s*|--chuid[=\\s]+)[\"']?%s(?![\\w./-])"
+                        .formatted(Pattern.quote(name)));
+    }
 
     /**
      * A job of root that only names the application's files among others, such as a backup, is the
@@ -66,7 +69,7 @@ public record ScheduledJobs(Collection<String> users, Collection<String> directo
         List<Pattern> asUser =
                 users.stream()
                         .filter(each -> !each.equals("root") && !each.equals("nobody"))
-                        .map(each -> Pattern.compile(AS_USER.formatted(Pattern.quote(each))))
+                        .map(ScheduledJobs::asUser)
                         .toList();
         return commands(script).stream()
                 .anyMatch(line ->
