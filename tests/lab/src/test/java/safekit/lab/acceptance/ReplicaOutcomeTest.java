@@ -55,9 +55,9 @@ class ReplicaOutcomeTest extends WithReplica {
     @Test
     void a_restore_fails_with_the_start() {
         node2.stop().becomes("STOP NotReady");
-        node2.host().powerOff();
+        sh(node2, "touch /run/broken");
         failsOn(node1, node1, "restore");
-        node2.boot();
+        sh(node2, "rm /run/broken");
         node1.order("module", "start");
     }
 

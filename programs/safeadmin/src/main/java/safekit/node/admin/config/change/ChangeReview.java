@@ -196,9 +196,15 @@ public record ChangeReview(DaemonContext context, Call call) {
         return processes.getFirst() + (processes.size() > 1 ? " and others" : "");
     }
 
+    /** A command that cannot cause an outage has no such option. */
+    private boolean isForced() {
+        return call.operation().parameters().contains(ModuleOperations.FORCE)
+                && call.has(ModuleOperations.FORCE);
+    }
+
     /** The checker would restart the application for a port that is closed. */
     private void requireOpenPorts(ModuleConfig before, ModuleConfig next) throws CommandFailed {
-        if (call.has(ModuleOperations.FORCE) || next.virtualAddresses().isEmpty()) {
+        if (isForced() || next.virtualAddresses().isEmpty()) {
             return;
         }
         HostAddress address = next.virtualAddresses().getFirst().address();
@@ -330,7 +336,7 @@ public record ChangeReview(DaemonContext context, Call call) {
                 throw new CommandFailed(Code.INVALID_CONFIGURATION, "nothing was changed")
                         .because(each.text(file));
             }
-            if (each.risk() != null && !call.has(ModuleOperations.FORCE)) {
+            if (each.risk() != null && !isForced()) {
                 throw new CommandFailed(Code.CONFLICT, "this change is likely to cause an outage")
                         .because(each.text(file))
                         .advise("\nCorrect it, or add --force to apply it anyway");
