@@ -47,7 +47,8 @@ class PortDemandTest {
                 </virtual_interface></interface></interface_list><loadbalancing_list>
                   <group name="g"><rule port="%d" proto="tcp" filter="on_addr"/></group>
                 </loadbalancing_list></vip>
-                """.formatted(port);
+                """
+                        .formatted(port);
         assertThat(demand("farm", farm)).isEqualTo(expected);
     }
 }

@@ -1,10 +1,10 @@
 package safekit.node.admin;
 
-import java.net.InetAddress;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -75,7 +75,8 @@ class RestrictedNodeTest {
 
     private LinkConnection connectAs(String name) throws IOException, Refused {
         ActiveCluster cluster = ActiveCluster.read(node.home);
-        var address = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), cluster.config().port());
+        var address =
+                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), cluster.config().port());
         assertThat(Poll.until(TIMEOUT, Duration.ofMillis(10), () -> listens(address))).isTrue();
         return LinkConnection.to(
                 address,
