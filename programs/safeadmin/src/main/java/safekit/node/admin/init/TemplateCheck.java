@@ -68,9 +68,13 @@ final class TemplateCheck {
         return check.lines.stream().distinct().toList();
     }
 
-    /** Without confcheck, a template's check may depend on what its {@code create} prepares. */
+    /**
+     * Without confcheck, a template's check may depend on what its {@code create} prepares. An
+     * import has a plan of its own.
+     */
     private boolean isApplicable() throws IOException, CommandFailed {
         return answers.template().isDeclared()
+                && !answers.template().imports()
                 && Files.size(archive) <= MAX_BYTES
                 && ModuleArchive.file(archive, Path.of("bin/confcheck")) != null;
     }
@@ -97,7 +101,7 @@ final class TemplateCheck {
             }
         }
         for (String each : answers.directories()) {
-            if (!answers.template().imports() && Files.notExists(Path.of(each))) {
+            if (Files.notExists(Path.of(each))) {
                 lines.add("%s does not exist on this node, and will be created.".formatted(each));
             }
         }
