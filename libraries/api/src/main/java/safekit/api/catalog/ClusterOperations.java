@@ -53,7 +53,7 @@ public final class ClusterOperations {
                     .described("its name in the cluster; by default its host name");
 
     public static final Parameter<String> NODE =
-            Parameter.text("node")
+            Parameter.text("name")
                     .asWord("NODE")
                     .required()
                     .suggesting(Parameter.Suggestions.NODES)
