@@ -8729,6 +8729,147 @@ paths:
                 type: string
         default:
           $ref: '#/components/responses/Problem'
+  /cluster/restrict:
+    post:
+      operationId: postClusterRestrict
+      tags:
+      - cluster
+      summary: Take the cluster key and the credentials from an arbiter or a replica
+      description: The node can then no longer run commands on the others. They get a new cluster key, and their modules keep running.
+      x-role: Admin
+      x-operation: cluster restrict
+      x-command: safekit cluster restrict NODE
+      parameters:
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                lock:
+                  type: string
+                  enum:
+                  - lock
+                  - unlock
+                  description: 'Lock: refuse further changes unless they say unlock'
+                name:
+                  type: string
+                  description: A node of the cluster
+                  examples:
+                  - nginx
+              required:
+              - name
+              additionalProperties: false
+            example:
+              name: nginx
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /cluster/trust:
+    post:
+      operationId: postClusterTrust
+      tags:
+      - cluster
+      summary: Give a restricted node full access
+      description: It gets the cluster key, and is no longer restricted automatically.
+      x-role: Admin
+      x-operation: cluster trust
+      x-command: safekit cluster trust NODE
+      parameters:
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                lock:
+                  type: string
+                  enum:
+                  - lock
+                  - unlock
+                  description: 'Lock: refuse further changes unless they say unlock'
+                name:
+                  type: string
+                  description: A node of the cluster
+                  examples:
+                  - nginx
+                force:
+                  type: boolean
+                  description: On the restricted node itself, when all nodes with full access are lost for good
+              required:
+              - name
+              additionalProperties: false
+            example:
+              name: nginx
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
   /modules/{module}/config/validate:
     post:
       operationId: postModuleConfigValidate

@@ -43,7 +43,9 @@ class Proxy(BaseHTTPRequestHandler):
     def with_fault(self, fault: str) -> Reply | None:
         path = urlsplit(self.path).path
         headers = {name.lower(): value for name, value in self.headers.items()}
-        request = (self.command, path, self.rfile.read(int(headers.get("content-length", 0))), headers)
+        query = urlsplit(self.path).query
+        target = f"{path}?{query}" if query else path
+        request = (self.command, target, self.rfile.read(int(headers.get("content-length", 0))), headers)
         match fault:
             case "409" | "500" | "503":
                 return int(fault), [], b""
