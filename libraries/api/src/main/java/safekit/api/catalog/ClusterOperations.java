@@ -212,7 +212,6 @@ public final class ClusterOperations {
                     .description(
                             "The node can then no longer run commands on the others. They get a new cluster key, and their modules keep running.")
                     .with(LOCK, NODE)
-                    .is(Trait.THIS_NODE_ONLY)
                     .example(
                             "safekit cluster restrict node3",
                             "leave node3 only the keys that it needs")
@@ -223,7 +222,6 @@ public final class ClusterOperations {
                     .description(
                             "It gets the cluster key, and is no longer restricted automatically.")
                     .with(LOCK, NODE, ALONE)
-                    .is(Trait.THIS_NODE_ONLY)
                     .example("safekit cluster trust node3", "let node3 run mirrors and farms")
                     .add();
 
