@@ -129,6 +129,7 @@ class ReplicaSafetyTest extends WithReplica {
         pair.lab().heal();
         failBack();
         node1.order("arbiter", "remove");
+        node1.order("witness", "remove");
     }
 
     @Test
