@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import safekit.linux.file.FileWriters;
 import safekit.node.admin.TestNode;
 import safekit.node.home.ModuleHome;
 import safekit.node.script.Userlogs;
@@ -67,6 +68,8 @@ class HousekeepingTest {
             assertThat(userlogs.list()).containsExactly(written);
             assertThat(written).isEmptyFile();
         }
+        // A process that another thread is starting holds this JVM's descriptors for a moment.
+        TestNode.await("the file is closed", () -> !FileWriters.exist(written));
         userlogs.clear();
         assertThat(userlogs.list()).isEmpty();
     }
