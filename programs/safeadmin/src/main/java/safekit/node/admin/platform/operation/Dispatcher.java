@@ -29,6 +29,8 @@ import safekit.node.local.CommandGuard;
 
 /** Authorizes, forwards, audits and runs the operation of each request. Thread-safe. */
 public final class Dispatcher {
+    private static final System.Logger LOG = System.getLogger(Dispatcher.class.getName());
+
     /** Each job has a thread, and a detached one does not hold a connection. */
     private static final int MAX_WEB_JOBS = 32;
 
@@ -83,8 +85,11 @@ public final class Dispatcher {
     private boolean isAdmitted(String node, Request request) {
         try {
             return handlers.admits(node, parse(request.arguments()));
-        } catch (IOException | CommandFailed _) {
+        } catch (CommandFailed _) {
             return false; // The request is then refused with a reason.
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.ERROR, "cannot check a request of {0}: {1}", node, e);
+            return false;
         }
     }
 
