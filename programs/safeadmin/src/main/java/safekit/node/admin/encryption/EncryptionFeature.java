@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.monitoring.HealthFacts;
@@ -73,19 +74,31 @@ public final class EncryptionFeature implements Feature {
         if (config == null || config.directories().isEmpty() || !isNew(module.name())) {
             return;
         }
-        List<Problem> weaker = List.of();
+        // A start does not wait for a peer that is down. Status reports the difference later.
+        String peer =
+                context.members().hasLivePeers()
+                        ? context.nodes().peerOf(module).orElse(null)
+                        : null;
+        if (peer == null || !isMember(peer)) {
+            return;
+        }
+        List<Problem> weaker;
         try {
-            String peer = context.nodes().peerOf(module).orElse(null);
-            if (peer != null && !context.members().isDown(peer)) {
-                weaker =
-                        new EncryptionComparison(context, module.name(), config)
-                                .receivingFrom(peer);
-            }
-        } catch (IOException | CommandFailed e) {
-            // A start must not depend on the peer's safeadmin. Status reports the difference later.
-            LOG.log(DEBUG, "cannot compare the volumes of {0}: {1}", module.name(), e);
+            weaker = new EncryptionComparison(context, module.name(), config).receivingFrom(peer);
+        } catch (CommandFailed e) {
+            throw new CommandFailed(
+                            Code.UNREACHABLE,
+                            "the first resync must wait until %s says whether its data is encrypted"
+                                    .formatted(peer))
+                    .because(e.sentence())
+                    .advise("\nCheck the nodes with %s", "safekit healthcheck");
         }
         EncryptionComparison.refuse(weaker);
+    }
+
+    private boolean isMember(String node) {
+        return context.members().others().stream()
+                .anyMatch(each -> each.confinfo().node().equals(node));
     }
 
     private boolean isNew(String module) {
