@@ -72,7 +72,7 @@ final class Client {
     /** Like {@link #ask(Request)}, and writes the standard output to {@code out}. */
     int ask(Request request, OutputStream out)
             throws IOException, NotRunning, InterruptedException {
-        var accepted = new FutureTask<>(() -> handOver(request));
+        var accepted = new FutureTask<>(() -> deliver(request));
         Thread.ofPlatform().daemon().start(accepted);
         try (SocketChannel channel = await(accepted)) {
             return answer(
@@ -173,7 +173,7 @@ final class Client {
     }
 
     /** Opens a channel on which safeadmin has begun to answer. Waits for that without a limit. */
-    private SocketChannel handOver(Request request)
+    private SocketChannel deliver(Request request)
             throws IOException, BadLocalMessage, InterruptedException {
         SocketChannel channel = connect();
         while (channel == null) {

@@ -279,7 +279,7 @@ public final class InitOperations {
                     .is(Trait.PEER)
                     .add();
 
-    public static final Operation<Done> DEFER_HANDOVER =
+    public static final Operation<Done> DEFER_OWNERSHIP =
             SUBJECT.action("init defer", Role.ADMIN)
                     .summary("leave a new module's application to systemd until its first start")
                     .with(MODULE, UNDO)

@@ -332,7 +332,7 @@ public final class ReplicaOperations {
                     .is(Trait.PEER)
                     .add();
 
-    public static final Operation<Done> HAND_OVER =
+    public static final Operation<Done> PLANNED_MOVE =
             SUBJECT.unauditedPeerAction("replica handover")
                     .summary(
                             "stop the pair, and give the application to the replica once that has everything")

@@ -21,7 +21,7 @@ public final class ReplicaReceiver implements AutoCloseable {
     /** In a split brain, the replica stays with the primary that it has. */
     private static final Duration TAKEOVER_SILENCE = ReplicaAddress.KEEP_ALIVE.multipliedBy(3);
 
-    private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration PREVIOUS_WRITER_TIMEOUT = Duration.ofSeconds(10);
 
     private final ScheduledExecutorService timer = Threads.scheduler("replica handshakes");
     private final ReentrantLock writing = new ReentrantLock();
@@ -50,7 +50,7 @@ public final class ReplicaReceiver implements AutoCloseable {
         var session = new ReceiverSession(handshake, destination, trace);
         if (!admit(session)) {
             session.fail("it is still receiving through another connection");
-        } else if (writing.tryLock(HANDOVER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        } else if (writing.tryLock(PREVIOUS_WRITER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
             try {
                 session.receive();
             } finally {

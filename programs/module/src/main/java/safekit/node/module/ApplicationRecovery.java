@@ -32,7 +32,7 @@ final class ApplicationRecovery implements AutoCloseable {
     private final List<Long> recentRestarts = new ArrayList<>();
     private @Nullable ActivityWatch activity;
     private Recovery state = Recovery.INITIAL;
-    private String handoverCause = "";
+    private String failoverCause = "";
 
     ApplicationRecovery(ModuleParts parts) {
         this.parts = parts;
@@ -124,7 +124,7 @@ final class ApplicationRecovery implements AutoCloseable {
                 module.decide(command, _ -> {});
             }
             case Effect.FailOver(String subject, var command) -> {
-                handoverCause = cause(subject);
+                failoverCause = cause(subject);
                 module.decide(command, _ -> {});
             }
         }
@@ -188,7 +188,7 @@ final class ApplicationRecovery implements AutoCloseable {
             problems.add(RecoveryProblems.restarted(module, recentRestarts.size()));
         }
         if (state.hasHandedOver(now())) {
-            problems.add(RecoveryProblems.handedOver(module, handoverCause));
+            problems.add(RecoveryProblems.handedOver(module, failoverCause));
         }
         return problems;
     }

@@ -18,7 +18,7 @@ import safekit.node.module.replication.BackupCommand;
 import safekit.node.module.replication.DataAnswer;
 import safekit.node.module.replication.DataQuestion;
 import safekit.node.module.replication.Replication;
-import safekit.node.order.BackupWords;
+import safekit.node.order.BackupRequests;
 import safekit.node.order.ReplicaWords;
 
 /** Answers safeadmin's requests that are specific to mirrors: data, backups and failover. */
@@ -46,8 +46,9 @@ final class MirrorRequests {
             case "data" -> answer.accept(data(words));
             case "data-page" -> answer.accept(page(words));
             case "failover" -> answer.accept(failover(word(words, 1)));
-            case BackupWords.BEGIN -> answer.accept(beginBackup(BackupWords.Begin.parse(words)));
-            case BackupWords.UNREAD ->
+            case BackupRequests.BEGIN ->
+                    answer.accept(beginBackup(BackupRequests.Begin.parse(words)));
+            case BackupRequests.UNREAD ->
                     answer.accept(
                             Answer.ok(
                                     backup == null
@@ -55,9 +56,10 @@ final class MirrorRequests {
                                             : backup.unread().stream()
                                                     .map(Path::toString)
                                                     .collect(Collectors.joining(", "))));
-            case BackupWords.SPOOLED ->
+            case BackupRequests.SPOOLED ->
                     answer.accept(Answer.ok(backup == null ? "" : backup.spooledFor()));
-            case BackupWords.STATE -> answer.accept(backupState(Integer.parseInt(word(words, 1))));
+            case BackupRequests.STATE ->
+                    answer.accept(backupState(Integer.parseInt(word(words, 1))));
             case ReplicaWords.FEED,
                     ReplicaWords.OFF,
                     ReplicaWords.STATUS,
@@ -75,7 +77,7 @@ final class MirrorRequests {
         }
     }
 
-    private Answer beginBackup(BackupWords.Begin request) {
+    private Answer beginBackup(BackupRequests.Begin request) {
         String obstacle = TakeoverForecast.backupObstacle(executor.state());
         if (!obstacle.isEmpty()) {
             return Answer.error(obstacle);
@@ -103,8 +105,8 @@ final class MirrorRequests {
         if (command == null || command.id() != id) {
             return Answer.error("the module was restarted, or the command was interrupted");
         }
-        BackupWords.State state = command.state();
-        if (state == BackupWords.State.ENDED) {
+        BackupRequests.State state = command.state();
+        if (state == BackupRequests.State.ENDED) {
             parts.problems().refreshSoon();
             if (!command.failure().isEmpty()) {
                 return Answer.error(command.failure());

@@ -197,9 +197,9 @@ public final class TestNode implements AutoCloseable {
                     }
 
                     @Override
-                    public Handover end(String module) {
+                    public LastState end(String module) {
                         told(mine, "end");
-                        return new Handover(5, true);
+                        return new LastState(5, true);
                     }
                 };
         Cleaner cleaner =

@@ -197,7 +197,7 @@ class BackupRunTest {
 
     @ParameterizedTest
     @CsvSource({"swap, PRIM Ready", "stop, ALONE Ready"})
-    void a_handover_aborts_the_backup(String command, String state) {
+    void a_switchover_aborts_the_backup(String command, String state) {
         beginHangingBackup("");
         primary.order(command);
         secondary.becomes(state);

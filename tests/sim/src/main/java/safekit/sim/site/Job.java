@@ -59,13 +59,13 @@ final class Job {
             succeeded = onHost(step);
         } else if (!isLocal && !sites.reach(host, node)) {
             succeeded = false;
-        } else if (step.action() == Action.HAND_OVER) {
+        } else if (step.action() == Action.PLANNED_MOVE) {
             if (child == null) {
                 child =
                         new Job(
                                 sites,
                                 node,
-                                Move.handOver(
+                                Move.plannedMove(
                                         sites.seenFrom(node), node.name, Sites.PLAN, sites.now));
                 launch.accept(child);
             }
@@ -177,14 +177,14 @@ final class Job {
                 node.isFlushed =
                         node.serves() && node.promotion.value() == null && sites.feed(node);
                 node.flushedPoint =
-                        sites.removed.contains(MoveRule.HAND_OVER_NAMES_ITS_POINT)
+                        sites.removed.contains(MoveRule.PLANNED_MOVE_NAMES_ITS_POINT)
                                 ? ""
                                 : replica.newest().time();
                 stop(node);
                 return node.isFlushed;
             }
             case RECORD_FLUSHED -> {
-                return handOver(
+                return announcePromotion(
                         Objects.requireNonNull(step.promotion()).at(node.flushedPoint), node);
             }
             case RECORD_SOLE_COPY -> host.recordSoleCopy(node.name, sites.now);
@@ -222,8 +222,8 @@ final class Job {
         sites.pair.stop(node, Condition.End.ORDERED);
     }
 
-    private boolean handOver(Promotion promotion, PairNode node) {
-        boolean isDated = !sites.removed.contains(MoveRule.HAND_OVER_IS_DATED);
+    private boolean announcePromotion(Promotion promotion, PairNode node) {
+        boolean isDated = !sites.removed.contains(MoveRule.PLANNED_MOVE_IS_DATED);
         if (!node.isFlushed
                 || (isDated
                         && (recordAtStart.value() != null

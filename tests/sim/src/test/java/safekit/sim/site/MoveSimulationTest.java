@@ -28,9 +28,9 @@ class MoveSimulationTest {
         "PROMOTED_DATA_IS_KEPT, 3, lost data",
         "SUCCESS_NEEDS_APPLICATION, 3, false success",
         "STOPPED_SITE_SENDS, 195, no way back",
-        "HAND_OVER_WITHOUT_SECONDARY, 5187, false success",
-        "HAND_OVER_NAMES_ITS_POINT, 12242, false success",
-        "HAND_OVER_IS_DATED, 98246, false success",
+        "PLANNED_MOVE_WITHOUT_SECONDARY, 5187, false success",
+        "PLANNED_MOVE_NAMES_ITS_POINT, 12242, false success",
+        "PLANNED_MOVE_IS_DATED, 98246, false success",
         "REJOIN_EXCLUDES_FAILBACK, 40582, no way back",
         "PAIR_ASKS_AT_BOOT, 104, two owners"
     })

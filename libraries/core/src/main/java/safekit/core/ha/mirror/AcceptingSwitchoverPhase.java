@@ -29,7 +29,7 @@ final class AcceptingSwitchoverPhase extends SecondaryRole {
 
     @Override
     void onPeerStatus(Heartbeat peer) {
-        if (!node.session.includes(peer) || !node.replica.hasSameId(peer)) {
+        if (!node.session.includes(peer) || !node.localCopy.hasSameId(peer)) {
             super.onPeerStatus(peer);
         } else if (peer.phase() == Phase.SECONDARY) {
             becomePrimary();
@@ -61,7 +61,7 @@ final class AcceptingSwitchoverPhase extends SecondaryRole {
     /** The old primary may continue alone after this stop. */
     @Override
     void onStop() {
-        node.replica.markStale();
+        node.localCopy.markStale();
         super.onStop();
     }
 }

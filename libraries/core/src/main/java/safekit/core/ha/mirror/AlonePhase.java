@@ -99,7 +99,7 @@ final class AlonePhase extends PhaseState {
 
     /** Begins after the peer was lost while it had, or may have had, this node's id. */
     void beginWithNewId() {
-        GenerationRecord next = node.replica.withNewId();
+        GenerationRecord next = node.localCopy.withNewId();
         begin(node.run().isDegraded() ? next.logInvalid() : next, "goes on alone");
     }
 
@@ -146,7 +146,7 @@ final class AlonePhase extends PhaseState {
             loseReceiver("it is silent");
         } else if (resync == Resync.COPYING && !node.isDeciding()) {
             // New writes reach the receiver too, and a resync may take hours.
-            node.replica.stepWhenDue();
+            node.localCopy.stepWhenDue();
         }
     }
 
@@ -166,7 +166,7 @@ final class AlonePhase extends PhaseState {
         switch (purpose) {
             case OFFER_ID -> loseReceiver(why);
             case ALONE_AFTER_OFFER -> {
-                node.replica.markPossiblyIncomplete();
+                node.localCopy.markPossiblyIncomplete();
                 beginWithNewId();
             }
             case BACKUP_POINT -> node.policy.onBackupPointFailed(why);
@@ -189,9 +189,9 @@ final class AlonePhase extends PhaseState {
             super.onJoin(receiver);
             return;
         }
-        GenerationComparison comparison = node.replica.compareWith(receiver);
+        GenerationComparison comparison = node.localCopy.compareWith(receiver);
         boolean isSource =
-                comparison.source() == Source.SELF && node.replica.hasSameDirectories(receiver);
+                comparison.source() == Source.SELF && node.localCopy.hasSameDirectories(receiver);
         if (!isSource && settings().replicated()) {
             because("a join is refused: " + comparison.relation());
             return;
@@ -238,7 +238,7 @@ final class AlonePhase extends PhaseState {
         because("offers a shared id");
         emit(new Effect.Acknowledge(Effect.AckRule.PAIRED));
         if (obeys(SafetyRule.FRESH_SHARED_ID)) {
-            Boot boot = node.replica.currentBoot(PairRole.PRIM);
+            Boot boot = node.localCopy.currentBoot(PairRole.PRIM);
             persist(generation().offering(node.ids.nextRandom(), boot));
         }
         node.messenger.send(new Control.Shared(node.session.id(), generation()));
@@ -258,7 +258,7 @@ final class AlonePhase extends PhaseState {
     @Override
     void onPeerStatus(Heartbeat peer) {
         if (peer.serving()) {
-            if (!node.replica.hasSameId(peer)) {
+            if (!node.localCopy.hasSameId(peer)) {
                 node.splitBrain.onActivePeer(peer);
             }
             return;
@@ -388,7 +388,7 @@ final class AlonePhase extends PhaseState {
     @Override
     void onDrainFailed(long token, String why) {
         if (drain != null && drain.token() == token) {
-            node.replica.markPossiblyIncomplete();
+            node.localCopy.markPossiblyIncomplete();
             node.run().end();
         }
     }

@@ -75,7 +75,7 @@ final class Commands extends Component {
 
     private void keep(ModuleCommand request) {
         switch (node.phase()) {
-            case AlonePhase _ -> node.replica.overrulePeer();
+            case AlonePhase _ -> node.localCopy.overrulePeer();
             case PromotingPhase promoting -> promoting.attempt().continueWith(request);
             case StartupPhase startup -> {
                 startup.attempt().continueWith(request);

@@ -65,12 +65,12 @@ abstract class Component implements Cloneable {
     }
 
     final GenerationRecord generation() {
-        return node.replica.record();
+        return node.localCopy.record();
     }
 
     /** Writes this generation record to disk before any later effect, if it has changed. */
     final void persist(GenerationRecord next) {
-        node.replica.store(next);
+        node.localCopy.store(next);
     }
 
     final void emit(Effect effect) {

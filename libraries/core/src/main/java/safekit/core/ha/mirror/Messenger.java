@@ -76,8 +76,8 @@ final class Messenger extends Component {
                 phase instanceof WaitingPhase waiting && waiting.attempt().isPrim(),
                 node.run().isDegraded() || (node.isIn(Phase.SECONDARY) && node.disk.hangs()),
                 node.switches.isFailoverOn(),
-                node.replica.bootHolds(),
-                node.replica.anchorHolds(),
+                node.localCopy.bootHolds(),
+                node.localCopy.anchorHolds(),
                 node.session.id(),
                 generation(),
                 0,
@@ -107,7 +107,7 @@ final class Messenger extends Component {
         }
         notePeerAlive(heartbeat);
         if (!heartbeat.fromProxy()) {
-            node.replica.onPeerStatus(heartbeat);
+            node.localCopy.onPeerStatus(heartbeat);
             node.tieBreak.onPeerStatus(heartbeat);
             node.phase().onPeerStatus(heartbeat);
             node.agreement.onPeerStatus(heartbeat);

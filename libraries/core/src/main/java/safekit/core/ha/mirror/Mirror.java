@@ -67,7 +67,7 @@ public final class Mirror {
             case Event.Stalled stalled -> node.session.onStalled(stalled);
             case Event.ReplicationFailed e -> phase.replicationFailed(e.why());
             case Event.DiskFailed e -> phase.onDiskFailed(e.why());
-            case Event.DamageSuspected _ -> node.replica.markSuspect();
+            case Event.DamageSuspected _ -> node.localCopy.markSuspect();
             case Event.DamageFound _ -> phase.onDamageFound();
             case Event.DiskProbeStarted probe -> node.disk.onProbeStarted(probe);
             case Event.DiskResponded _ -> node.disk.onResponded();

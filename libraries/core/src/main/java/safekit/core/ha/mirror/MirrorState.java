@@ -37,7 +37,7 @@ public final class MirrorState {
 
     /** What this node has stored about its data. */
     public GenerationRecord generation() {
-        return node.replica.record();
+        return node.localCopy.record();
     }
 
     /** The number of the running process and its run. */

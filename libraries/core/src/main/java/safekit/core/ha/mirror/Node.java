@@ -16,7 +16,7 @@ final class Node {
     final ProcessClock clock;
     final Identifiers ids;
     final Switches switches;
-    final Replica replica;
+    final LocalCopy localCopy;
     final SyncBarrier barrier;
     final DiskMonitor disk;
 
@@ -58,7 +58,7 @@ final class Node {
         clock = new ProcessClock(this);
         ids = new Identifiers(this);
         switches = new Switches(this);
-        replica = new Replica(this, generation);
+        localCopy = new LocalCopy(this, generation);
         barrier = new SyncBarrier(this);
         disk = new DiskMonitor(this);
         messenger = new Messenger(this);
@@ -91,7 +91,7 @@ final class Node {
         clock = copy(other.clock, this);
         ids = copy(other.ids, this);
         switches = copy(other.switches, this);
-        replica = copy(other.replica, this);
+        localCopy = copy(other.localCopy, this);
         barrier = copy(other.barrier, this);
         disk = copy(other.disk, this);
         messenger = copy(other.messenger, this);
@@ -152,7 +152,7 @@ final class Node {
     void start(Event.Started started) {
         clock.start(started.now());
         ids.start(started.incarnation(), started.bootId());
-        replica.start(started);
+        localCopy.start(started);
         switches.setFailover(started.failover());
         arbiter.start();
         queries.reserveFor(started.reservedNanos());

@@ -151,10 +151,10 @@ final class Permit extends Component {
         boolean candidate =
                 own.isCandidate()
                         && (settings().protection().isArbiter()
-                                || own.protection().candidateBoot() == node.replica.bootId());
+                                || own.protection().candidateBoot() == node.localCopy.bootId());
         // A primary that lost power has every synced write, as a single server would.
         boolean complete =
-                node.replica.bootHolds()
+                node.localCopy.bootHolds()
                         || (candidate
                                 && (own.lastRole() == PairRole.PRIM || !settings().replicated()));
         return isRequired()
@@ -162,7 +162,7 @@ final class Permit extends Component {
                 && (leftRoleAfterRefusal || candidate)
                 && own.standing() == Standing.SHARED
                 && own.consistent()
-                && node.replica.anchorHolds()
+                && node.localCopy.anchorHolds()
                 && complete;
     }
 

@@ -75,7 +75,7 @@ record PrimCheck(Node node, Heartbeat peer, GenerationComparison comparison) {
     }
 
     private boolean isPeerAhead() {
-        GenerationRecord own = node.replica.record();
+        GenerationRecord own = node.localCopy.record();
         boolean restored = comparison.relation() == Relation.WENT_BACK;
         // If neither node wins, each may have what the other lacks, and this command decides. But a
         // node whose own disk was restored may lack weeks of work, so there it must be forced.
@@ -83,7 +83,7 @@ record PrimCheck(Node node, Heartbeat peer, GenerationComparison comparison) {
         boolean undecided = restored && !ownRestored && comparison.source() == Source.NOBODY;
         boolean lacksChanges =
                 ownRestored || (!undecided && GenerationComparison.lacks(own, peer.generation()));
-        return (comparison.source() == Source.PEER && (!node.replica.hasSameId(peer) || restored))
+        return (comparison.source() == Source.PEER && (!node.localCopy.hasSameId(peer) || restored))
                 || (node.settings().replicated() && lacksChanges);
     }
 
@@ -93,12 +93,12 @@ record PrimCheck(Node node, Heartbeat peer, GenerationComparison comparison) {
      */
     private boolean mayLackWrites() {
         GenerationRecord other = peer.generation();
-        boolean onlyThisNodeLostWrites = peer.bootHolds() && !node.replica.bootHolds();
+        boolean onlyThisNodeLostWrites = peer.bootHolds() && !node.localCopy.bootHolds();
         boolean behind =
                 comparison.source() == Source.PEER
                         && (onlyThisNodeLostWrites || other.standing() == Standing.SOLE);
         boolean restored =
-                GenerationComparison.wasReverted(node.replica.record(), other)
+                GenerationComparison.wasReverted(node.localCopy.record(), other)
                         && other.consistent()
                         && other.peer().equals(node.settings().name());
         return behind || restored;

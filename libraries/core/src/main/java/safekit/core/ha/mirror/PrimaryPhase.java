@@ -45,8 +45,8 @@ final class PrimaryPhase extends PrimaryRole {
         node.splitBrain.forgetUse();
         node.session.onPaired();
         node.detector.onStreamActivity();
-        node.replica.writeAnchor(generation().id());
-        Boot boot = node.replica.currentBoot(PairRole.PRIM);
+        node.localCopy.writeAnchor(generation().id());
+        Boot boot = node.localCopy.currentBoot(PairRole.PRIM);
         GenerationRecord paired = generation().pairedAsPrimary(settings().peerName(), boot);
         persist(paired);
         emit(new Effect.ForgetLogs(paired));
@@ -61,7 +61,7 @@ final class PrimaryPhase extends PrimaryRole {
     void beginAfterSwitchover() {
         node.detector.restartTimeout();
         int log = generation().logs().next();
-        Boot boot = node.replica.currentBoot(PairRole.PRIM);
+        Boot boot = node.localCopy.currentBoot(PairRole.PRIM);
         persist(generation().swapped(PairRole.PRIM, boot).checkpointing(log));
         emit(new Effect.Track(log));
         emit(new Effect.Lead(node.session.id()));
@@ -87,7 +87,7 @@ final class PrimaryPhase extends PrimaryRole {
         }
         if (settleDoubts()) {
             checkpoints().startWhenDue();
-            node.replica.stepWhenDue();
+            node.localCopy.stepWhenDue();
             switchoverRequested |= isStandbyReady() && isIdle() && node.witnesses.takeSwitchover();
             beginSwitchoverWhenReady();
             node.obstacles.failOverIfPossible();
@@ -105,7 +105,7 @@ final class PrimaryPhase extends PrimaryRole {
 
     @Override
     void onPeerStatus(Heartbeat peer) {
-        if (peer.serving() && !node.replica.hasSameId(peer)) {
+        if (peer.serving() && !node.localCopy.hasSameId(peer)) {
             node.splitBrain.onActivePeer(peer);
             return;
         }
@@ -129,7 +129,7 @@ final class PrimaryPhase extends PrimaryRole {
         }
         if (isStillSecondary(answer)) {
             endPause();
-        } else if (!node.replica.hasSameId(answer)) {
+        } else if (!node.localCopy.hasSameId(answer)) {
             node.run().stepDownAsStale("the peer holds other data after the pause");
         } else if (!answer.serving() && !answer.phase().isBecomingPrimary()) {
             endPause();

@@ -254,8 +254,8 @@ abstract sealed class PrimaryRole extends PhaseState
     void onPeerProcessEnded(Heartbeat proxy) {
         if (!paused) {
             continueWithConsent(proxy, "the secondary's process ended");
-        } else if (node.replica.compareWith(proxy).source() == Source.PEER
-                && !node.replica.hasSameId(proxy)) {
+        } else if (node.localCopy.compareWith(proxy).source() == Source.PEER
+                && !node.localCopy.hasSameId(proxy)) {
             node.run().stepDownAsStale("the peer went on during the pause");
         } else {
             paused = false;
@@ -364,7 +364,7 @@ abstract sealed class PrimaryRole extends PhaseState
     }
 
     final boolean isStillSecondary(Heartbeat peer) {
-        return node.replica.hasSameId(peer)
+        return node.localCopy.hasSameId(peer)
                 && peer.phase() == Phase.SECONDARY
                 && peer.session() == node.session.id()
                 && peer.grant();
@@ -392,7 +392,7 @@ abstract sealed class PrimaryRole extends PhaseState
 
     /** Steps down so that the secondary's data wins. */
     final void stepDownAsIncomplete(String why) {
-        node.replica.markPossiblyIncomplete();
+        node.localCopy.markPossiblyIncomplete();
         node.run().stepDown(why);
     }
 

@@ -82,7 +82,7 @@ final class PrimaryStoppingPhase extends PrimaryRole {
             return;
         }
         switch (message.messageType()) {
-            case ACCEPT -> handOver();
+            case ACCEPT -> completeSwitchover();
             case REFUSE -> {
                 if (isAhead(message.generation())) {
                     endAsStale("the peer refuses the role, but has taken over meanwhile");
@@ -102,9 +102,9 @@ final class PrimaryStoppingPhase extends PrimaryRole {
         }
     }
 
-    private void handOver() {
+    private void completeSwitchover() {
         because("the secondary accepts the role");
-        persist(node.run().afterHandover());
+        persist(node.run().afterSwitchover());
         node.messenger.send(HeartbeatMessageType.STOPPED);
         long session = node.session.id();
         node.run().end().repeatStopped(session);
@@ -113,13 +113,13 @@ final class PrimaryStoppingPhase extends PrimaryRole {
     private void endAsStale(String why) {
         because(why);
         emit(new Effect.Acknowledge(Effect.AckRule.NOTHING));
-        node.replica.markStale();
+        node.localCopy.markStale();
         node.run().end();
     }
 
     @Override
     void onPeerStatus(Heartbeat peer) {
-        if (peer.serving() && !node.replica.hasSameId(peer)) {
+        if (peer.serving() && !node.localCopy.hasSameId(peer)) {
             node.run().stepDownAsStale("the peer serves while this node stops");
         }
     }

@@ -84,7 +84,7 @@ final class PromotingPhase extends StartupPhase {
      */
     private boolean hasChosenAgainst(Heartbeat peer) {
         return !reliesOnSilence
-                && switch (node.replica.compareWith(peer).relation()) {
+                && switch (node.localCopy.compareWith(peer).relation()) {
                     case DIVERGED, DIVERGED_FAR, PEER_AHEAD, FAR -> true;
                     default -> false;
                 };
@@ -107,14 +107,14 @@ final class PromotingPhase extends StartupPhase {
         }
         return byCommand && settings().replicated()
                 ? own.withNewIdByPrim(node.ids.nextRandom())
-                : node.replica.withNewId();
+                : node.localCopy.withNewId();
     }
 
     // ---- cancelling the decision
 
     @Override
     void onSyncFailed(Purpose purpose, String why) {
-        node.replica.markPossiblyIncomplete();
+        node.localCopy.markPossiblyIncomplete();
         node.obstacles.onDiskFailure(why);
         cancel(why);
     }

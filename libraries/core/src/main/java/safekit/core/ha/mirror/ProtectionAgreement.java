@@ -67,7 +67,7 @@ final class ProtectionAgreement extends Component {
                 && node.phase().id().isIdle()
                 && NoDataRules.yieldsSole(settings())
                 && generation().standing() == Standing.SOLE) {
-            node.replica.markStale(); // Without protection, the peer may be SOLE too.
+            node.localCopy.markStale(); // Without protection, the peer may be SOLE too.
         }
         store(new StoredProtection(settings().protection().id(), upgraded, 0));
     }
@@ -76,7 +76,7 @@ final class ProtectionAgreement extends Component {
         boolean peerAwaitsConsent =
                 node.detector.peerIs(peer -> peer.generation().protection().isKnown());
         boolean candidate = wanted && peerAwaitsConsent && !isUnconfirmed();
-        store(stored().withCandidateBoot(candidate ? node.replica.bootId() : 0));
+        store(stored().withCandidateBoot(candidate ? node.localCopy.bootId() : 0));
     }
 
     private StoredProtection stored() {

@@ -62,10 +62,10 @@ final class Queries extends Component {
         boolean passive = !node.isServing() && !node.isIn(Phase.PROMOTING);
         if (passive
                 && generation().standing() == Standing.SOLE
-                && (node.replica.compareWith(query).source() == Source.PEER
+                && (node.localCopy.compareWith(query).source() == Source.PEER
                         || NoDataRules.yieldsSole(settings()))) {
             because("the peer will be the source: says so durably before it answers");
-            node.replica.markStale();
+            node.localCopy.markStale();
         }
         node.messenger.reply(query, HeartbeatMessageType.ANSWER);
     }

@@ -65,8 +65,8 @@ final class ResyncingPhase extends PhaseState {
     void onSynced(Purpose purpose) {
         GenerationRecord sender = Objects.requireNonNull(offered);
         because("holds everything under the shared id");
-        node.replica.writeAnchor(sender.id());
-        Boot boot = node.replica.currentBoot(PairRole.SECOND);
+        node.localCopy.writeAnchor(sender.id());
+        Boot boot = node.localCopy.currentBoot(PairRole.SECOND);
         persist(generation().receivedAll(sender, settings().peerName(), boot));
         emit(new Effect.ForgetLogs(generation()));
         node.messenger.send(new Control.Held(node.session.id()));
@@ -78,7 +78,7 @@ final class ResyncingPhase extends PhaseState {
             node.session.reportSilentStream();
             leaveAndStartAgain("the sender is silent");
         } else if (!generation().consistent()) {
-            node.replica.storePeerSteps();
+            node.localCopy.storePeerSteps();
         }
     }
 

@@ -104,7 +104,9 @@ final class Run extends Component {
         }
     }
 
-    /** {@code swap nosync}: after the handover, this node waits for the command {@code second}. */
+    /**
+     * {@code swap nosync}: after the switchover, this node waits for the command {@code second}.
+     */
     void stopWithoutResync() {
         withoutResync = true;
         stop(StopMode.WAIT);
@@ -118,7 +120,7 @@ final class Run extends Component {
     }
 
     /** What a primary stores when it hands its role over. */
-    GenerationRecord afterHandover() {
+    GenerationRecord afterSwitchover() {
         GenerationRecord stale = generation().stale();
         return withoutResync ? PolicyTransitions.held(stale) : stale;
     }
@@ -137,7 +139,7 @@ final class Run extends Component {
     void stepDownAsStale(String why) {
         because("yields: " + why);
         emit(new Effect.Acknowledge(Effect.AckRule.NOTHING));
-        node.replica.markStale();
+        node.localCopy.markStale();
         node.tasks.dropAddressesNow();
         end(StopMode.STOPSTART);
     }
@@ -176,7 +178,7 @@ final class Run extends Component {
                     case SECOND -> PairRole.SECOND;
                     case null, default -> PairRole.NONE;
                 };
-        persist(generation().stopped(lastRole, node.replica.bootHolds()));
+        persist(generation().stopped(lastRole, node.localCopy.bootHolds()));
         node.enter(new StoppedPhase(node));
         switch (stopMode()) {
             case STOP -> {

@@ -144,7 +144,7 @@ final class ScriptSequence extends Component {
 
     /**
      * The node keeps its role until the secondary has all writes, so that the timeout of the
-     * handover cannot cut off changes that only this node has.
+     * switchover cannot cut off changes that only this node has.
      */
     private void finishWrites() {
         if (settings().images()) {

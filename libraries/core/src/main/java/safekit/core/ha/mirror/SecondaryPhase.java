@@ -39,7 +39,7 @@ final class SecondaryPhase extends SecondaryRole {
 
     /** The peer becomes primary when it receives this status, so the new role is stored first. */
     void beginAfterSwitchover() {
-        persist(generation().swapped(PairRole.SECOND, node.replica.currentBoot(PairRole.SECOND)));
+        persist(generation().swapped(PairRole.SECOND, node.localCopy.currentBoot(PairRole.SECOND)));
         emit(new Effect.Follow(node.session.id()));
         node.run().setSwitchover(Run.Switchover.NONE);
         node.detector.restartTimeout();

@@ -99,7 +99,7 @@ abstract sealed class SecondaryRole extends PhaseState
             return;
         }
         node.retry.resetWhenStable();
-        node.replica.stepWhenDue();
+        node.localCopy.stepWhenDue();
         claimWhileSilent(pulse);
         boolean hasData = generation().consistent() && generation().standing() == Standing.SHARED;
         if (!claiming || !hasData || node.rejected.provePeerAlive()) {
@@ -173,7 +173,7 @@ abstract sealed class SecondaryRole extends PhaseState
 
     @Override
     void onPeerStatus(Heartbeat peer) {
-        boolean sameId = node.replica.hasSameId(peer);
+        boolean sameId = node.localCopy.hasSameId(peer);
         boolean sameRun = node.session.isWithSenderOf(peer);
         boolean handsOver = sameRun && offerAccepted && peer.phase() == Phase.STOPPING;
         if (sameId && (node.session.includes(peer) || handsOver)) {
@@ -190,7 +190,7 @@ abstract sealed class SecondaryRole extends PhaseState
 
     @Override
     final void onPeerProcessEnded(Heartbeat proxy) {
-        if (grant && node.replica.hasSameId(proxy)) {
+        if (grant && node.localCopy.hasSameId(proxy)) {
             takeOver(
                     offerAccepted ? Message.ALONE_REMOTE_STOP : Message.ALONE_NO_HEARTBEAT,
                     "the primary's process ended");
@@ -212,7 +212,7 @@ abstract sealed class SecondaryRole extends PhaseState
             case DROP -> {
                 if (node.session.isSubjectOf(message)) {
                     loseGrant();
-                    node.replica.markStale();
+                    node.localCopy.markStale();
                     node.messenger.confirmDrop(message);
                     leaveAndStartAgain("the primary dropped this node");
                 }

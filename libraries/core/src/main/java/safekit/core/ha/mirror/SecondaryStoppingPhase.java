@@ -45,12 +45,12 @@ final class SecondaryStoppingPhase extends PhaseState {
 
     @Override
     void onSyncFailed(Purpose purpose, String why) {
-        node.replica.markPossiblyIncomplete();
+        node.localCopy.markPossiblyIncomplete();
         onSynced(purpose);
     }
 
     private void giveUpGrant() {
-        node.replica.markStale();
+        node.localCopy.markStale();
         grant = false;
     }
 
@@ -90,7 +90,7 @@ final class SecondaryStoppingPhase extends PhaseState {
 
     @Override
     void onReplicationFailed(String why) {
-        node.replica.markPossiblyIncomplete();
+        node.localCopy.markPossiblyIncomplete();
     }
 
     @Override

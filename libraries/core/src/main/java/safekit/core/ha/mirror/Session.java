@@ -125,7 +125,7 @@ final class Session extends Component {
      */
     void confirmCheckpoint(Event.CheckpointHeld held) {
         if (held.session() == id && !node.isIn(Phase.RESYNCING)) {
-            node.replica.step();
+            node.localCopy.step();
             node.messenger.sendStatusOnStream();
         }
         emit(new Effect.Confirm(held.session(), held.number()));

@@ -86,7 +86,7 @@ final class SplitBrainResolution extends Component {
         if (peer.generation().base() == ownId || peer.generation().offered().contains(ownId)) {
             node.run().stepDownAsStale("the peer serves newer data");
         } else {
-            resolve(peer, node.replica.compareWith(peer));
+            resolve(peer, node.localCopy.compareWith(peer));
         }
     }
 
@@ -95,7 +95,7 @@ final class SplitBrainResolution extends Component {
         Source winner =
                 comparison.relation() == Relation.UNRELATED
                         ? GenerationComparison.ofTwoActive(
-                                node.replica.facts(), peer.facts(settings().peerName()))
+                                node.localCopy.facts(), peer.facts(settings().peerName()))
                         : comparison.source();
         if (winner == Source.PEER) {
             log(Message.SPLIT_BRAIN_EXITING.line());
@@ -122,13 +122,13 @@ final class SplitBrainResolution extends Component {
         boolean credible =
                 rival.serving()
                         && rival.node() == settings().peerNode()
-                        && !node.replica.hasSameId(rival)
+                        && !node.localCopy.hasSameId(rival)
                         && GenerationComparison.haveCommonId(generation(), rival.generation());
         if (credible && mayHaveRival()) {
             rivalHeardAt = now();
             // Both must come to the same result, but their clusters may name them differently.
             // Each node therefore gets the name that the other one has stored.
-            ReplicaFacts self = node.replica.facts().named(rival.generation().peer());
+            ReplicaFacts self = node.localCopy.facts().named(rival.generation().peer());
             resolve(rival, GenerationComparison.of(self, rival.facts(generation().peer())));
         }
     }

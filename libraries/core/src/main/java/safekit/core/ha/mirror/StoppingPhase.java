@@ -76,12 +76,12 @@ final class StoppingPhase extends PhaseState {
 
     @Override
     void onSyncFailed(Purpose purpose, String why) {
-        node.replica.markPossiblyIncomplete();
+        node.localCopy.markPossiblyIncomplete();
         node.run().finish();
     }
 
     @Override
     void onReplicationFailed(String why) {
-        node.replica.markPossiblyIncomplete();
+        node.localCopy.markPossiblyIncomplete();
     }
 }

@@ -126,7 +126,7 @@ final class SwitchingOverPhase extends PrimaryRole {
 
     @Override
     void onPeerStatus(Heartbeat peer) {
-        if (peer.serving() && !node.replica.hasSameId(peer)) {
+        if (peer.serving() && !node.localCopy.hasSameId(peer)) {
             node.run().stepDownAsStale("the peer serves during the swap");
         } else if (!node.session.isWithSenderOf(peer)) {
             giveUp("the secondary started again");

@@ -44,7 +44,7 @@ final class TakingOverPhase extends PhaseState {
             node.witness.queryPeerOnceMore();
         } else {
             // This node may be the one that is cut off.
-            node.replica.markStale();
+            node.localCopy.markStale();
             node.witness.markOutvoted();
             leaveAndStartAgain("the primary is silent and so is the witness");
         }

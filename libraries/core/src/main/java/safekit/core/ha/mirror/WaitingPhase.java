@@ -145,7 +145,7 @@ final class WaitingPhase extends StartupPhase {
         } else if (acceptsOlderData()) {
             log(Message.RESOURCE_UP.line("rfs.uptodate", ResyncPolicy.FORCE_RULE));
             promote("the peer is silent, the data was synchronised lately");
-        } else if (node.replica.anchorHolds()) {
+        } else if (node.localCopy.anchorHolds()) {
             block("the peer is silent and may have gone on: wait for it");
         } else {
             block("the directories are not those that this node has served");
@@ -203,7 +203,7 @@ final class WaitingPhase extends StartupPhase {
         boolean sole = own.standing() == Standing.SOLE && own.consistent() && own.id() != 0;
         // Without data, a peer may start beside a SOLE node that has dropped its protection.
         boolean exclusive = settings().replicated() || !node.agreement.isUnconfirmed();
-        return sole && exclusive && node.replica.anchorHolds() && !node.arbiter.isDiskRestored();
+        return sole && exclusive && node.localCopy.anchorHolds() && !node.arbiter.isDiskRestored();
     }
 
     // ---- the peer asks or answers
@@ -227,7 +227,7 @@ final class WaitingPhase extends StartupPhase {
         if (node.queries.isReservedForPrim() || peerPrimGoesFirst || isHeld()) {
             return;
         }
-        GenerationComparison comparison = node.replica.compareWith(answer);
+        GenerationComparison comparison = node.localCopy.compareWith(answer);
         attempt().onAnswer(comparison);
         keepsData = false;
         if (attempt().isPrim()) {
@@ -296,11 +296,11 @@ final class WaitingPhase extends StartupPhase {
 
     private void meetActivePeer(Heartbeat answer) {
         ModuleCommand request = attempt().request();
-        if (request.since() != 0 && node.replica.hasSameDirectories(answer)) {
+        if (request.since() != 0 && node.localCopy.hasSameDirectories(answer)) {
             because("an administrator trusts this node except for what is newer than a date");
             persist(PolicyTransitions.trustedUntil(generation(), request.since()));
         }
-        GenerationComparison comparison = node.replica.compareWith(answer);
+        GenerationComparison comparison = node.localCopy.compareWith(answer);
         boolean discardsOwnData =
                 (attempt().is(Command.second) && request.fullsync())
                         || answer.generation().overrules(generation());
@@ -335,7 +335,7 @@ final class WaitingPhase extends StartupPhase {
         if (!settings().replicated()) {
             return true;
         }
-        if (!node.replica.hasSameDirectories(answer)) {
+        if (!node.localCopy.hasSameDirectories(answer)) {
             log(Message.DIRECTORIES_DIFFER.line());
             setResource(ResyncRetry.FAILED, "true", ResyncRetry.BY);
             refuse("the nodes do not replicate the same");
@@ -345,7 +345,7 @@ final class WaitingPhase extends StartupPhase {
                 relation == Relation.WENT_BACK && comparison.source() == Source.NOBODY;
         if (discardsOwnData && (relation == Relation.UNRELATED || peerRestored)) {
             because("an administrator gives this node's data up");
-            node.replica.startOver(generation().givenUp());
+            node.localCopy.startOver(generation().givenUp());
         } else if (relation == Relation.UNRELATED) {
             node.retry.onRefused();
             refuse(
@@ -385,7 +385,7 @@ final class WaitingPhase extends StartupPhase {
 
     @Override
     void onReplicationFailed(String why) {
-        node.replica.markPossiblyIncomplete();
+        node.localCopy.markPossiblyIncomplete();
     }
 
     // ---- outcomes
@@ -395,9 +395,9 @@ final class WaitingPhase extends StartupPhase {
     }
 
     private void promoteByCommand(String reason) {
-        if (!node.replica.anchorHolds()) {
+        if (!node.localCopy.anchorHolds()) {
             because("an administrator wants other data to be served: a new beginning");
-            node.replica.startOver(PolicyTransitions.full(generation().forgotten()));
+            node.localCopy.startOver(PolicyTransitions.full(generation().forgotten()));
         }
         node.enter(new PromotingPhase(attempt(), true)).begin(reason);
     }

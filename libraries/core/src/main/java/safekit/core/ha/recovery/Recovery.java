@@ -34,7 +34,7 @@ public final class Recovery {
     private final Map<String, Incident> incidents = new TreeMap<>();
     private final List<Effect> effects = new ArrayList<>();
     private final Health health;
-    private Handover handover = Handover.NONE;
+    private LastFailover lastFailover = LastFailover.NONE;
     private long servingSince = NEVER;
     private boolean active;
     private boolean startAborted;
@@ -59,8 +59,8 @@ public final class Recovery {
      * that a fault of both nodes does not bounce the application. The hold must end, because the
      * fault of this node may pass while that of its peer stays.
      */
-    private record Handover(Standby standby, long at, long holdMillis) {
-        static final Handover NONE = new Handover(Standby.READY, 0, 0);
+    private record LastFailover(Standby standby, long at, long holdMillis) {
+        static final LastFailover NONE = new LastFailover(Standby.READY, 0, 0);
         static final long FIRST_HOLD_MILLIS = 15 * 60_000L;
         static final long MAX_HOLD_MILLIS = 24 * 3_600_000L;
         static final int HOLD_FACTOR = 4;
@@ -69,9 +69,9 @@ public final class Recovery {
             return holdMillis > 0 && now - at < holdMillis + 2 * MAX_HOLD_MILLIS;
         }
 
-        Handover next(Standby reason, long now) {
+        LastFailover next(Standby reason, long now) {
             long hold = isRecent(now) ? holdMillis * HOLD_FACTOR : FIRST_HOLD_MILLIS;
-            return new Handover(reason, now, Math.min(hold, MAX_HOLD_MILLIS));
+            return new LastFailover(reason, now, Math.min(hold, MAX_HOLD_MILLIS));
         }
     }
 
@@ -85,7 +85,7 @@ public final class Recovery {
         var next = new Recovery(state.health.copy());
         next.requests.putAll(state.requests);
         next.incidents.putAll(state.incidents);
-        next.handover = state.handover;
+        next.lastFailover = state.lastFailover;
         next.servingSince = state.servingSince;
         next.active = state.active;
         next.startAborted = state.startAborted;
@@ -100,9 +100,9 @@ public final class Recovery {
             case Observation.CheckFailed(var resource, var symptom) ->
                     health.checkFailed(resource, symptom);
             case Observation.Sample sample -> health.sampled(sample);
-            case Observation.Reset _ -> forget(Handover.NONE);
+            case Observation.Reset _ -> forget(LastFailover.NONE);
             case Observation.Tick _ when !at.config().service().escalates() -> {
-                forget(Handover.NONE);
+                forget(LastFailover.NONE);
                 requests.clear();
                 failedStart = null;
                 health.stopSampling(effects);
@@ -126,9 +126,9 @@ public final class Recovery {
         }
     }
 
-    private void forget(Handover kept) {
+    private void forget(LastFailover kept) {
         incidents.clear();
-        handover = kept;
+        lastFailover = kept;
         servingSince = NEVER;
         hasWorked = false;
     }
@@ -186,7 +186,7 @@ public final class Recovery {
         if (stable) {
             if (tick.shown().state().serves() != active) {
                 active = !active;
-                forget(handover); // The earlier failures concern nothing that runs here now.
+                forget(lastFailover); // The earlier failures concern nothing that runs here now.
             }
             incidents.replaceAll((name, each) -> works(name, at) ? each.working(at.now()) : each);
             incidents.values().removeIf(each -> each.isOver(at.now()));
@@ -258,7 +258,8 @@ public final class Recovery {
         }
         if (moves) {
             boolean takesItBack = peer == Standby.READY || hasWorked;
-            handover = handover.next(takesItBack ? Standby.UNSTABLE : Standby.UNABLE, at.now());
+            lastFailover =
+                    lastFailover.next(takesItBack ? Standby.UNSTABLE : Standby.UNABLE, at.now());
             effects.add(new Effect.FailOver(subject, request.as(Command.stopstart)));
         } else {
             incidents.put(subject, incident.restarted(at.now()));
@@ -278,7 +279,7 @@ public final class Recovery {
                     case RESTART_ONLY -> false;
                     case RESTART_FIRST -> restartsFailed;
                     case FAILOVER_FIRST -> isFirstTry || restartsFailed;
-                    case FAILOVER_ONLY -> !isFirstTry || !handover.isRecent(at.now());
+                    case FAILOVER_ONLY -> !isFirstTry || !lastFailover.isRecent(at.now());
                 };
     }
 
@@ -355,7 +356,9 @@ public final class Recovery {
 
     /** What this node tells its peer. */
     public Standby standby(long now) {
-        return now - handover.at() < handover.holdMillis() ? handover.standby() : Standby.READY;
+        return now - lastFailover.at() < lastFailover.holdMillis()
+                ? lastFailover.standby()
+                : Standby.READY;
     }
 
     public boolean hasHandedOver(long now) {

@@ -80,7 +80,7 @@ public record Move(List<Step> steps, List<Step> undo, boolean hasFailed) {
                                 here(Action.PREPARED)));
                 steps.addAll(
                         List.of(
-                                on(primary, Action.HAND_OVER),
+                                on(primary, Action.PLANNED_MOVE),
                                 on(primary, Action.EXCHANGE),
                                 here(Action.STOP_RECEIVING)));
             }
@@ -115,7 +115,8 @@ public record Move(List<Step> steps, List<Step> undo, boolean hasFailed) {
     }
 
     /** On the primary, for a planned promotion. */
-    public static Move handOver(ReplicaMove sites, String self, ReplicaPlan plan, long nowMillis) {
+    public static Move plannedMove(
+            ReplicaMove sites, String self, ReplicaPlan plan, long nowMillis) {
         var steps = new ArrayList<Step>();
         var undo = new ArrayList<>(List.of(on(self, Action.START)));
         sites.pair()
@@ -126,7 +127,7 @@ public record Move(List<Step> steps, List<Step> undo, boolean hasFailed) {
                     }
                 });
         steps.addAll(List.of(on(self, Action.AWAIT_ALONE), on(self, Action.STOP_FLUSHED)));
-        if (sites.obeys(MoveRule.HAND_OVER_WITHOUT_SECONDARY)) {
+        if (sites.obeys(MoveRule.PLANNED_MOVE_WITHOUT_SECONDARY)) {
             steps.add(on(self, Action.VERIFY_SOLE));
         }
         steps.add(

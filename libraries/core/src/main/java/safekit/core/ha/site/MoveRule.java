@@ -19,13 +19,13 @@ public enum MoveRule {
     /** A replica whose application does not start can still send its data back. */
     STOPPED_SITE_SENDS,
     /** A planned move fails if a secondary has joined just before the primary stopped. */
-    HAND_OVER_WITHOUT_SECONDARY,
+    PLANNED_MOVE_WITHOUT_SECONDARY,
     /** A planned move promotes the point of its flush, because another node may send later ones. */
-    HAND_OVER_NAMES_ITS_POINT,
+    PLANNED_MOVE_NAMES_ITS_POINT,
     /** A node does not receive a failback while it is still giving up its data for the last. */
     REJOIN_EXCLUDES_FAILBACK,
     /** The record of a planned move yields to whatever was recorded after it began. */
-    HAND_OVER_IS_DATED,
+    PLANNED_MOVE_IS_DATED,
     /** After a reboot, the pair asks whether its replica was promoted. */
     PAIR_ASKS_AT_BOOT
 }

@@ -25,8 +25,8 @@ public record Step(Action action, String node, @Nullable Promotion promotion) {
         /** Turns the promoted data into a recovery point that does not expire. */
         DEMOTE,
 
-        /** Has the node run {@link Move#handOver}. */
-        HAND_OVER,
+        /** Has the node run {@link Move#plannedMove}. */
+        PLANNED_MOVE,
         /** Stops the node's module, and lets it receive the replica's data. */
         RECEIVE,
         /** Sends the data to the node until it is up to date. */

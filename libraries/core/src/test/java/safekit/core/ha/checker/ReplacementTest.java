@@ -65,7 +65,7 @@ class ReplacementTest {
     }
 
     @Test
-    void the_same_twice_is_not_the_same_once() {
+    void a_duplicate_element_begins_and_ends_separately() {
         assertThat(Replacement.of(List.of("a", "a"), List.of("a")).ended()).containsExactly("a");
         assertThat(Replacement.of(List.of("a"), List.of("a", "a")).begun()).containsExactly("a");
     }

@@ -24,7 +24,7 @@ class OverwritePlanTest {
                     .pairedAsSecondary();
 
     @Test
-    void who_only_missed_changes_saves_nothing() {
+    void a_node_that_only_missed_changes_quarantines_nothing() {
         assertThat(OverwritePlan.of(prim.withNewId(5), second.stale()).keep())
                 .isEqualTo(Keep.NOTHING);
     }

@@ -14,7 +14,7 @@ import safekit.linux.concurrent.Poll;
 import safekit.linux.process.ProcessIdentity;
 import safekit.linux.process.Termination;
 import safekit.node.home.ModuleHome;
-import safekit.node.order.BackupWords;
+import safekit.node.order.BackupRequests;
 import safekit.replication.settings.FrozenFiles;
 
 /**
@@ -27,14 +27,14 @@ public final class BackupCommand {
     private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration TIME_TO_TERMINATE = Duration.ofSeconds(5);
 
-    private final BackupWords.Begin request;
+    private final BackupRequests.Begin request;
     private final ProcessIdentity process;
     private final FrozenFiles files;
 
     private volatile boolean ended;
 
     /** Freezes the files, or fails with the reason. {@link #watch} must follow. */
-    public BackupCommand(BackupWords.Begin request, Replication replication, ModuleHome module)
+    public BackupCommand(BackupRequests.Begin request, Replication replication, ModuleHome module)
             throws IOException {
         this.request = request;
         ProcessIdentity found = ProcessIdentity.of(request.pid());
@@ -53,13 +53,13 @@ public final class BackupCommand {
         return request.id();
     }
 
-    public BackupWords.State state() {
+    public BackupRequests.State state() {
         if (ended && files.isFinished()) {
-            return BackupWords.State.ENDED;
+            return BackupRequests.State.ENDED;
         }
         return files.hasBegun() && !ended && failure().isEmpty()
-                ? BackupWords.State.FROZEN
-                : BackupWords.State.BUSY;
+                ? BackupRequests.State.FROZEN
+                : BackupRequests.State.BUSY;
     }
 
     /** Why the backup was aborted; empty if it was not. */
@@ -78,7 +78,7 @@ public final class BackupCommand {
     public List<Problem> problems(String module) {
         ProblemCode code =
                 request.drill() ? ProblemCode.ISOLATED_DRILL_RUNNING : ProblemCode.BACKUP_RUNNING;
-        return state() == BackupWords.State.ENDED
+        return state() == BackupRequests.State.ENDED
                 ? List.of()
                 : List.of(
                         code.here()

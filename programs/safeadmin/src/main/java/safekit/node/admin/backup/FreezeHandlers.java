@@ -14,7 +14,7 @@ import safekit.core.replication.backup.BackupPlan;
 import safekit.linux.concurrent.Poll;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.restore.Mirrors;
-import safekit.node.order.BackupWords;
+import safekit.node.order.BackupRequests;
 
 /**
  * safeadmin's part of {@code safekit backup run}. The command itself runs in the script {@code
@@ -26,7 +26,7 @@ record FreezeHandlers(Mirrors mirrors) {
     FrozenDirectories begin(Call call) throws IOException, CommandFailed {
         List<String> directories = mirrors.directories(call.module());
         var request =
-                new BackupWords.Begin(
+                new BackupRequests.Begin(
                         call.get(BackupOperations.ID),
                         call.get(MaintenanceOperations.OWNER),
                         limit(call, BackupOperations.SPOOL, BackupPlan.DEFAULTS.spoolMib()),
@@ -35,22 +35,22 @@ record FreezeHandlers(Mirrors mirrors) {
         mirrors.requireSecondary(call.module());
         String refused = "the backup cannot begin";
         String _ = ask(call, refused, request.words());
-        await(BackupWords.State.FROZEN, call, refused);
+        await(BackupRequests.State.FROZEN, call, refused);
         return new FrozenDirectories(directories);
     }
 
     void end(Call call) throws IOException, CommandFailed {
         await(
-                BackupWords.State.ENDED,
+                BackupRequests.State.ENDED,
                 call,
                 "the backup was aborted, so its copy must not be used");
-        String unread = askIfKnown(call, BackupWords.UNREAD);
+        String unread = askIfKnown(call, BackupRequests.UNREAD);
         if (!unread.isEmpty()) {
             call.warnWithLabel(
                     "the command has not read the snapshot of %s. If it should have, name that directory itself, and start its container within the command"
                             .formatted(unread));
         }
-        String program = askIfKnown(call, BackupWords.SPOOLED);
+        String program = askIfKnown(call, BackupRequests.SPOOLED);
         if (!program.isEmpty()) {
             call.warnWithLabel(
                     "%s stays on one file system, so it could not read the snapshot. It took a temporary copy of the files or a spool of the changes, and either can run out of space. The backup is consistent. To use the snapshot instead, add %s to the paths of %s"
@@ -75,15 +75,16 @@ record FreezeHandlers(Mirrors mirrors) {
         return value;
     }
 
-    private void await(BackupWords.State wanted, Call call, String failure) throws CommandFailed {
+    private void await(BackupRequests.State wanted, Call call, String failure)
+            throws CommandFailed {
         while (true) {
             String answer =
-                    ask(call, failure, BackupWords.STATE, "" + call.get(BackupOperations.ID));
-            var state = BackupWords.State.valueOf(answer.strip());
+                    ask(call, failure, BackupRequests.STATE, "" + call.get(BackupOperations.ID));
+            var state = BackupRequests.State.valueOf(answer.strip());
             if (state == wanted) {
                 return;
             }
-            if (call.isAbandoned() || state == BackupWords.State.ENDED) {
+            if (call.isAbandoned() || state == BackupRequests.State.ENDED) {
                 throw new CommandFailed(Code.CANCELLED, failure)
                         .because("the command was interrupted");
             }

@@ -152,9 +152,9 @@ record StartHandlers(
             StartMark.of(module).clear();
             throw refused;
         }
-        var handover = new Handover(module);
-        if (!handover.isComplete()) {
-            handover.completeIfDue(context.modules(), context.states().of(name).state(), call);
+        var ownership = new BootOwnership(module);
+        if (!ownership.isComplete()) {
+            ownership.completeIfDue(context.modules(), context.states().of(name).state(), call);
         }
     }
 

@@ -25,7 +25,7 @@ import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Json;
-import safekit.node.order.BackupWords;
+import safekit.node.order.BackupRequests;
 
 /**
  * One isolated drill on the secondary: freezes the files, and watches the sandbox until it ends. On
@@ -114,7 +114,7 @@ final class IsolatedDrillRun {
         int seconds = setup.timeoutSeconds() + Sandbox.OVERHEAD_SECONDS;
         String _ =
                 ask(
-                        new BackupWords.Begin(
+                        new BackupRequests.Begin(
                                         sandbox.pid(),
                                         sandbox.pid(),
                                         BackupPlan.DEFAULTS.spoolMib(),
@@ -175,17 +175,17 @@ final class IsolatedDrillRun {
                 throw new DrillStopped(
                         IsolatedDrillFailure.inconclusive(setup, phrase("isolated.limit.space")));
             }
-            BackupWords.State state =
+            BackupRequests.State state =
                     copy.isEmpty()
                             ? state(sandbox)
                             : sandbox.isAlive()
-                                    ? BackupWords.State.FROZEN
-                                    : BackupWords.State.ENDED;
-            if (state == BackupWords.State.ENDED) {
+                                    ? BackupRequests.State.FROZEN
+                                    : BackupRequests.State.ENDED;
+            if (state == BackupRequests.State.ENDED) {
                 throw DrillStopped.interrupted(
                         phrase("isolated.killed", setup.secondary(), Sandbox.UNIT));
             }
-            if (state == BackupWords.State.FROZEN && sandbox.isAlive()) {
+            if (state == BackupRequests.State.FROZEN && sandbox.isAlive()) {
                 return;
             }
             Poll.pause(POLL);
@@ -201,14 +201,14 @@ final class IsolatedDrillRun {
             return;
         }
         try {
-            Poll.until(CATCH_UP_TIMEOUT, POLL, () -> state(sandbox) == BackupWords.State.ENDED);
+            Poll.until(CATCH_UP_TIMEOUT, POLL, () -> state(sandbox) == BackupRequests.State.ENDED);
         } catch (DrillStopped alreadyThawed) {
             // The freeze was refused or aborted, and the outcome of the drill is known.
         }
     }
 
-    private BackupWords.State state(Sandbox sandbox) throws DrillStopped {
-        return BackupWords.State.valueOf(ask(BackupWords.STATE, "" + sandbox.pid()).strip());
+    private BackupRequests.State state(Sandbox sandbox) throws DrillStopped {
+        return BackupRequests.State.valueOf(ask(BackupRequests.STATE, "" + sandbox.pid()).strip());
     }
 
     private String ask(String... words) throws DrillStopped {

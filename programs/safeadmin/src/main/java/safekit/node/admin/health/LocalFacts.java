@@ -25,7 +25,7 @@ import safekit.core.diagnostics.health.SetupChecks;
 import safekit.core.diagnostics.notification.Spool;
 import safekit.core.diagnostics.status.Condition;
 import safekit.linux.mount.CacheSettings;
-import safekit.node.admin.control.Handover;
+import safekit.node.admin.control.BootOwnership;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.Requirements;
 import safekit.node.admin.platform.module.SetupScript;
@@ -117,7 +117,7 @@ public final class LocalFacts {
         }
         topics.put(Topic.VOLUMES, () -> eachDirectory(config, VolumeFacts::of));
         topics.put(Topic.OWNERS, () -> eachDirectory(config, OwnerSample::of));
-        topics.put(Topic.SERVICES, () -> services.units(new Handover(module).isPending()));
+        topics.put(Topic.SERVICES, () -> services.units(new BootOwnership(module).isPending()));
         topics.put(Topic.PACKAGES, () -> packages(config, services, full));
         if (FirewallChecks.appliesTo(config)) {
             boolean isActive = state.filter(now -> now.state().state().serves()).isPresent();

@@ -24,7 +24,7 @@ import safekit.node.admin.arbiter.ArbiterChange;
 import safekit.node.admin.cluster.ClusterFeature;
 import safekit.node.admin.config.change.Change;
 import safekit.node.admin.config.change.ChangeHandlers;
-import safekit.node.admin.control.Handover;
+import safekit.node.admin.control.BootOwnership;
 import safekit.node.admin.coverage.UndecidedFile;
 import safekit.node.admin.coverage.UndecidedMonitor;
 import safekit.node.admin.imports.ImportFeature;
@@ -41,12 +41,12 @@ import safekit.node.local.CollectedReports;
 /** Creates a module from a template, and checks on this node the answers given on any node. */
 public record InitFeature(
         DaemonContext context,
-        FirstModule creation,
+        ModuleCreation creation,
         ChangeHandlers changes,
         UndecidedMonitor undecided)
         implements Feature {
     private static final System.Logger LOG = System.getLogger(InitFeature.class.getName());
-    private static final Duration HANDOVER_POLL = Duration.ofSeconds(5);
+    private static final Duration OWNERSHIP_POLL = Duration.ofSeconds(5);
     private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(10);
 
     public InitFeature(
@@ -56,7 +56,7 @@ public record InitFeature(
             ChangeHandlers changes,
             ImportFeature imports,
             UndecidedMonitor undecided) {
-        this(context, new FirstModule(context, topology, arbiters, imports), changes, undecided);
+        this(context, new ModuleCreation(context, topology, arbiters, imports), changes, undecided);
     }
 
     @Override
@@ -71,7 +71,7 @@ public record InitFeature(
         handlers.addAction(InitOperations.CREATE_DIRECTORY, InitFeature::createDirectory);
         handlers.addAction(InitOperations.CHECK_IDS, new EqualIds(context.home())::check);
         handlers.addAction(InitOperations.SET_IDS, new EqualIds(context.home())::apply);
-        handlers.addAction(InitOperations.DEFER_HANDOVER, this::deferHandover);
+        handlers.addAction(InitOperations.DEFER_OWNERSHIP, this::deferOwnership);
         new DeclarationHandlers(context, changes, undecided).register(handlers);
         handlers.add(ChangeOperations.ADD_SERVICE, this::addService);
         handlers.add(
@@ -81,21 +81,21 @@ public record InitFeature(
 
     @Override
     public boolean skipsStartAtBoot(ModuleHome module) throws IOException {
-        return new Handover(module).isPending();
+        return new BootOwnership(module).isPending();
     }
 
     @Override
     public void start() {
-        new PeriodicTask("complete handovers", HANDOVER_POLL, this::completeHandovers).start();
+        new PeriodicTask("take over units", OWNERSHIP_POLL, this::takeOverUnits).start();
     }
 
     /** For a module that got its role after its start command had ended, or before a crash. */
-    private void completeHandovers() {
+    private void takeOverUnits() {
         try {
             for (String name : context.modules().configured()) {
-                var handover = new Handover(context.home().module(name));
-                if (!handover.isComplete()) {
-                    handover.completeIfDue(
+                var ownership = new BootOwnership(context.home().module(name));
+                if (!ownership.isComplete()) {
+                    ownership.completeIfDue(
                             context.modules(),
                             context.states().of(name).state(),
                             new CollectedReports());
@@ -109,15 +109,15 @@ public record InitFeature(
         }
     }
 
-    private void deferHandover(Call call) throws IOException, CommandFailed {
+    private void deferOwnership(Call call) throws IOException, CommandFailed {
         String name = Modules.valid(call.get(InitOperations.MODULE));
-        var handover = new Handover(context.home().module(name));
+        var ownership = new BootOwnership(context.home().module(name));
         var file = new UndecidedFile(context.home().module(name));
         if (call.has(InitOperations.UNDO)) {
             file.delete();
-            handover.cancel();
+            ownership.cancel();
         } else {
-            handover.defer();
+            ownership.defer();
             // Only the node that runs init has files that the application may miss.
             file.write(UndecidedPaths.NONE);
         }

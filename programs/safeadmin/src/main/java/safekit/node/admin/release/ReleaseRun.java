@@ -78,7 +78,7 @@ final class ReleaseRun {
                         "module release needs --yes, or --dry-run for its plan");
             }
             stop(rules, choice, order);
-            handOver(choice, order);
+            releaseApplication(choice, order);
         }
         var warnings = new ArrayList<>(choice.risks());
         if (!rules.unreachable().isEmpty()
@@ -162,7 +162,7 @@ final class ReleaseRun {
         return facts.ready() && facts.state() != null && facts.state().serves();
     }
 
-    private void handOver(Accepted choice, List<String> order) throws CommandFailed {
+    private void releaseApplication(Accepted choice, List<String> order) throws CommandFailed {
         try {
             for (Task task : List.of(Task.COMMIT, Task.APPLY, Task.UNINSTALL)) {
                 for (String node : order) {

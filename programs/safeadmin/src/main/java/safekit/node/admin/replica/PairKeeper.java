@@ -213,7 +213,7 @@ final class PairKeeper {
      * The primary's part of a planned move. It records the promotion itself, so a lost link cannot
      * leave two owners.
      */
-    void handOver(Call call) throws IOException, CommandFailed {
+    void movePlanned(Call call) throws IOException, CommandFailed {
         String name = context.configured(call).name();
         long now = System.currentTimeMillis();
         replicas.requireNotPromoted(name);
@@ -227,7 +227,7 @@ final class PairKeeper {
                                     .formatted(name))
                     .because(feed.sentence());
         }
-        follow(Move.handOver(sites, nodes.own(), replicas.required(name), now), name, call);
+        follow(Move.plannedMove(sites, nodes.own(), replicas.required(name), now), name, call);
     }
 
     /** Prepares this node to be overwritten by a failback. */

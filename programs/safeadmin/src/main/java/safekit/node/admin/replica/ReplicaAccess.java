@@ -31,7 +31,7 @@ record ReplicaAccess(Nodes nodes, Replicas replicas) implements RestrictedShare 
 
     void register(Handlers handlers) {
         replicas.entries().shareWithRestricted(SharedTargets.REPLICA, this);
-        handlers.admitRestricted(ReplicaOperations.HAND_OVER, this::isReplica);
+        handlers.admitRestricted(ReplicaOperations.PLANNED_MOVE, this::isReplica);
         for (var step :
                 List.of(
                         ControlOperations.STOP,

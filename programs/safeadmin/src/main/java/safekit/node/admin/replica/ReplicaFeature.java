@@ -119,7 +119,7 @@ public final class ReplicaFeature implements Feature {
         new MoveHandlers(site, new Moves(site, board)).register(handlers);
         handlers.add(ReplicaOperations.LIST, this::list);
         handlers.add(ReplicaOperations.STATE, pair::state);
-        handlers.addAction(ReplicaOperations.HAND_OVER, pair::handOver);
+        handlers.addAction(ReplicaOperations.PLANNED_MOVE, pair::movePlanned);
         handlers.addAction(ReplicaOperations.RECEIVE, pair::receive);
         handlers.addAction(ReplicaOperations.RESTORE, transfer::restore);
         handlers.addStream(ReplicaOperations.EXPORT, transfer::export);

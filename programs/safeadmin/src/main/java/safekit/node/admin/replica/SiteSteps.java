@@ -43,9 +43,9 @@ record SiteSteps(Nodes nodes, Replicas replicas, SiteKeeper keeper, SiteSetup se
             }
             case SERVE_SITE -> site.serve();
             case DEMOTE -> keeper.reconcile(plan);
-            case HAND_OVER -> {
+            case PLANNED_MOVE -> {
                 call.step("Stopping %s on the pair".formatted(module));
-                nodes.run(node, ReplicaOperations.HAND_OVER.forModule(module));
+                nodes.run(node, ReplicaOperations.PLANNED_MOVE.forModule(module));
             }
             case RECEIVE ->
                     nodes.run(

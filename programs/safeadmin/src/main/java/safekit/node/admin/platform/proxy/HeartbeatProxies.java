@@ -18,7 +18,7 @@ public interface HeartbeatProxies {
     default void protect(String module) {}
 
     /** Stops the proxy, because a process starts next or the module is no longer configured. */
-    Handover end(String module);
+    LastState end(String module);
 
     /**
      * What the next process must know.
@@ -26,5 +26,5 @@ public interface HeartbeatProxies {
      * @param reservedNanos for so long the peer was promised that this node decides nothing
      * @param diedAsPrimary whether the last process was a primary and died
      */
-    record Handover(long reservedNanos, boolean diedAsPrimary) {}
+    record LastState(long reservedNanos, boolean diedAsPrimary) {}
 }

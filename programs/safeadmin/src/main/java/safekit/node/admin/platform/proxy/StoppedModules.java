@@ -60,7 +60,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
     /** If the proxy cannot start, the peer waits for its heartbeat timeout, which is safe. */
     @Override
     public synchronized void begin(String module, long deadIncarnation) {
-        Handover before = stop(module);
+        LastState before = stop(module);
         stopped.put(module, deadIncarnation);
         try {
             ModuleHome files = modules.home(module);
@@ -107,24 +107,24 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
     }
 
     @Override
-    public synchronized Handover end(String module) {
+    public synchronized LastState end(String module) {
         stopped.remove(module);
-        Handover handover = stop(module);
-        boolean receiver = died.remove(module) && handover.diedAsPrimary();
-        return new Handover(handover.reservedNanos(), receiver);
+        LastState last = stop(module);
+        boolean receiver = died.remove(module) && last.diedAsPrimary();
+        return new LastState(last.reservedNanos(), receiver);
     }
 
-    private Handover stop(String module) {
+    private LastState stop(String module) {
         ModuleProxy proxy = proxies.remove(module);
         if (proxy == null) {
-            return new Handover(0, false);
+            return new LastState(0, false);
         }
         try {
             Interrupts.run(proxy::stop);
         } catch (IOException e) {
             LOG.log(ERROR, "cannot stop the heartbeat proxy of {0}: {1}", module, e);
         }
-        return new Handover(proxy.reservedNanos(), proxy.diedAsPrimary());
+        return new LastState(proxy.reservedNanos(), proxy.diedAsPrimary());
     }
 
     @Override

@@ -175,7 +175,7 @@ public final class Supervisor implements AutoCloseable {
         proxies.protect(name);
         new ActiveTree(module).forget();
         long incarnation = Incarnations.next(module);
-        HeartbeatProxies.Handover handover = proxies.end(name);
+        HeartbeatProxies.LastState last = proxies.end(name);
         boolean started = false;
         try {
             launch(
@@ -184,8 +184,8 @@ public final class Supervisor implements AutoCloseable {
                             modules.id(module),
                             nodeName.get(),
                             incarnation,
-                            handover.diedAsPrimary(),
-                            handover.reservedNanos(),
+                            last.diedAsPrimary(),
+                            last.reservedNanos(),
                             settings.failover(module),
                             command));
             started = true;

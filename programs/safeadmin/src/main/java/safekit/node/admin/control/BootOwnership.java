@@ -20,7 +20,7 @@ import safekit.node.store.GenerationFile;
  * At any moment, a reboot therefore starts either the application's own units or the module. The
  * templates' scripts look for the same file (scripts.md in the manual). Thread-safe.
  */
-public record Handover(ModuleHome module) {
+public record BootOwnership(ModuleHome module) {
     private Path file() {
         return module.userVar().resolve("handover.pending");
     }
@@ -55,7 +55,7 @@ public record Handover(ModuleHome module) {
      */
     public void completeIfDue(Modules modules, ModuleState state, Reporter reporter)
             throws IOException, CommandFailed {
-        synchronized (Handover.class) {
+        synchronized (BootOwnership.class) {
             if (Files.exists(file()) && (!isPending() || state == ModuleState.SECOND)) {
                 ModuleConfig config = modules.requiredConfig(module.name());
                 int code =

@@ -4,7 +4,7 @@ import java.util.List;
 import safekit.core.replication.backup.BackupPlan;
 
 /** The requests about a backup that safeadmin sends to a module process. */
-public final class BackupWords {
+public final class BackupRequests {
     public static final String BEGIN = "backup-begin";
 
     /**
@@ -18,7 +18,7 @@ public final class BackupWords {
     /** The answer names the program for which the last command needed a spool, if it did. */
     public static final String SPOOLED = "backup-spooled";
 
-    private BackupWords() {}
+    private BackupRequests() {}
 
     /** What the replicated files are doing. */
     public enum State {

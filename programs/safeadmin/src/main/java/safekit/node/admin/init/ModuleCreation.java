@@ -54,7 +54,7 @@ import safekit.node.errd.Systemctl;
  * Creates a module from a template and applies it on all its nodes, after creating a cluster if
  * there is none. No module is replaced.
  */
-public record FirstModule(
+public record ModuleCreation(
         DaemonContext context,
         ClusterFeature topology,
         ArbiterChange arbiters,
@@ -282,7 +282,7 @@ public record FirstModule(
                 xml = ConfigEdits.withReplicated(xml, ReplicatedDirectory.fileStoreOf(module));
             }
             DurableFile.write(context.home().module(module).userconfig(), xml);
-            reversible = defers && deferHandover(nodes, module, false, call);
+            reversible = defers && deferOwnership(nodes, module, false, call);
             new ModuleDelivery(context)
                     .deliverToAll(
                             nodes,
@@ -307,7 +307,7 @@ public record FirstModule(
             try {
                 remove(own, answers, nodes, delivered, call);
                 if (defers) {
-                    boolean _ = deferHandover(nodes, module, true, call);
+                    boolean _ = deferOwnership(nodes, module, true, call);
                 }
             } catch (CommandFailed notRemoved) {
                 call.warn("Error: " + failed.getMessage());
@@ -385,10 +385,10 @@ public record FirstModule(
     }
 
     /** Returns false if a node has an earlier release, which disables its services at once. */
-    private boolean deferHandover(List<String> nodes, String module, boolean undo, Call call)
+    private boolean deferOwnership(List<String> nodes, String module, boolean undo, Call call)
             throws IOException, CommandFailed {
         var defer =
-                InitOperations.DEFER_HANDOVER
+                InitOperations.DEFER_OWNERSHIP
                         .arguments()
                         .with(InitOperations.MODULE, module)
                         .with(InitOperations.UNDO, undo);

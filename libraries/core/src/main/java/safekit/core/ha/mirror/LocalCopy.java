@@ -9,7 +9,7 @@ import safekit.core.ha.generation.ReplicaFacts;
 import safekit.core.ha.generation.SafetyRule;
 
 /** This node's copy of the data: its generation record, and whether that can still be trusted. */
-final class Replica extends Component {
+final class LocalCopy extends Component {
     private GenerationRecord generation;
     private long bootId;
     private boolean anchorHolds;
@@ -24,7 +24,7 @@ final class Replica extends Component {
 
     private long stepsSession;
 
-    Replica(Node node, GenerationRecord generation) {
+    LocalCopy(Node node, GenerationRecord generation) {
         super(node);
         this.generation = generation;
     }
