@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -60,6 +61,11 @@ public record Operation<R extends Result>(
 
         public String title() {
             return title;
+        }
+
+        /** The group's name in {@code safekit help GROUP}, and its tag in the REST API. */
+        public String keyword() {
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 

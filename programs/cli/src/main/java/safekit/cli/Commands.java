@@ -104,7 +104,7 @@ final class Commands {
                         : "did you mean %s?".formatted(quoted(longer));
         return new UsageError(
                 "there is no command '%s'; %s"
-                        .formatted(typed, hint.isEmpty() ? "safekit help lists all" : hint));
+                        .formatted(typed, hint.isEmpty() ? "see safekit help --all" : hint));
     }
 
     private static List<String> names(List<Operation<?>> commands) {

@@ -40,6 +40,10 @@ record Completion(Installation installation, LocalDateTime now) {
         boolean hasNodes = words.size() < normal.size();
         if (!words.isEmpty() && words.getFirst().equals("help")) {
             candidates.addAll(nextNameWords(words.subList(1, words.size()), true));
+            if (words.size() == 1) {
+                candidates.addAll(Help.groups());
+                candidates.add(Help.ALL);
+            }
             return candidates;
         }
         candidates.addAll(nextNameWords(words, hasNodes));

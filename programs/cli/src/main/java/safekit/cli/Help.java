@@ -1,5 +1,6 @@
 package safekit.cli;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import safekit.api.Common;
@@ -9,15 +10,24 @@ import safekit.api.Operation.Group;
 import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 
-/** The texts of {@code safekit help}, {@code safekit help COMMAND} and {@code COMMAND -h}. */
+/** The texts of {@code safekit help [COMMAND|GROUP|--all]} and {@code COMMAND -h}. */
 final class Help {
+    static final String ALL = "--all";
+
     private static final Set<String> WORDS = Set.of("-h", "-help", "--help", "help");
+    private static final String USAGE = "usage: safekit [-H nodes] COMMAND [options]\n";
+    private static final String FOR_ONE_COMMAND =
+            "For the options and examples of a command: safekit help COMMAND\n";
     private static final int WIDTH = 80;
     private static final int COLUMN = 26;
+    private static final int OVERVIEW_COLUMN = 18;
 
     private final StringBuilder text = new StringBuilder();
+    private final int rightColumn;
 
-    private Help() {}
+    private Help(int rightColumn) {
+        this.rightColumn = rightColumn;
+    }
 
     /** Whether the arguments ask for help, before a command's name or directly after it. */
     static boolean isAsked(List<String> arguments) {
@@ -37,49 +47,62 @@ final class Help {
         return command != null && Commands.nameWords(command).size() == arguments.size() - 1;
     }
 
-    /** The help on the command or family that the arguments name, or else the overview. */
+    /** The help on the group, command or family that the arguments name, or else the overview. */
     static String text(List<String> arguments) throws UsageError {
-        List<String> words =
-                OnNodes.withoutOption(arguments).stream()
-                        .filter(each -> !WORDS.contains(each))
-                        .toList();
-        var help = new Help();
+        List<String> typed = OnNodes.withoutOption(arguments);
+        List<String> words = typed.stream().filter(each -> !WORDS.contains(each)).toList();
         if (words.isEmpty()) {
-            help.overview();
-            return help.text.toString();
+            return overview();
         }
-        List<Operation<?>> family = Commands.family(String.join(" ", words));
-        if (family.isEmpty() || Commands.lookUp(words) != null) {
+        String topic = String.join(" ", words);
+        // "help maintenance" means the group, and "maintenance -h" the subcommands of that word.
+        int group = WORDS.contains(typed.getFirst()) ? groups().indexOf(topic) : -1;
+        List<Operation<?>> family = Commands.family(topic);
+        var help = new Help(COLUMN);
+        if (topic.equals(ALL)) {
+            help.reference();
+        } else if (group >= 0) {
+            help.text.append(USAGE);
+            help.group(Group.values()[group]);
+            help.text.append('\n').append(FOR_ONE_COMMAND);
+        } else if (family.isEmpty() || Commands.lookUp(words) != null) {
             help.command(new Syntax(Commands.find(words)));
             help.list("Related commands", family);
         } else {
-            help.text.append(
-                    "usage: safekit %s COMMAND [options]\n".formatted(String.join(" ", words)));
+            help.text.append("usage: safekit %s COMMAND [options]\n".formatted(topic));
             help.list("Commands", family);
         }
         return help.text.toString();
     }
 
-    /** For {@code safekit} without arguments. */
-    static String brief() {
-        var help = new Help();
-        help.everyday();
-        return help.text + "\nFor all commands: safekit help\n";
-    }
-
-    private void everyday() {
-        text.append("usage: safekit [-H nodes] COMMAND [options]\n");
-        list(
+    /** The everyday commands and the names of the groups, on one screen of 24 lines. */
+    static String overview() {
+        var help = new Help(OVERVIEW_COLUMN);
+        help.text.append(USAGE);
+        help.list(
                 "Everyday commands",
                 Commands.forPeople().stream().filter(each -> each.is(Trait.EVERYDAY)).toList());
+        help.heading("More help");
+        help.row("help COMMAND", "show the options and examples of a command");
+        help.row("help GROUP", "list the commands of a group: " + String.join(", ", groups()));
+        help.row("help " + ALL, "list all commands, the common options and the exit codes");
+        return help.text.toString();
     }
 
-    private void overview() {
-        everyday();
-        List<Operation<?>> commands = Commands.forPeople();
-        for (Group group : Group.values()) {
-            list(group.title(), commands.stream().filter(each -> each.group() == group).toList());
-        }
+    /** The names of the groups, in the order of {@link Group}. */
+    static List<String> groups() {
+        return Arrays.stream(Group.values()).map(Group::keyword).toList();
+    }
+
+    private void group(Group group) {
+        list(
+                group.title(),
+                Commands.forPeople().stream().filter(each -> each.group() == group).toList());
+    }
+
+    private void reference() {
+        text.append(USAGE);
+        Arrays.stream(Group.values()).forEach(this::group);
         heading("Common options");
         row("-m AM", "the module; most commands also take it as a word: safekit start db");
         row("-H nodes", "run the command on these nodes: \"*\", or node1,node2");
@@ -89,7 +112,7 @@ final class Help {
         row("--version", "print the installed version");
         text.append(
                 "\nExit codes: 0 success, 1 failure, 2 usage error, 3 safeadmin is not running.\n");
-        text.append("For the options and examples of a command: safekit help COMMAND\n");
+        text.append(FOR_ONE_COMMAND);
     }
 
     private void command(Syntax syntax) {
@@ -129,11 +152,11 @@ final class Help {
 
     private void row(String left, String right) {
         text.append("  ").append(left);
-        int gap = COLUMN - 2 - left.length();
+        int gap = rightColumn - 2 - left.length();
         if (!right.isEmpty()) {
-            text.append(gap > 1 ? " ".repeat(gap) : "\n" + " ".repeat(COLUMN));
+            text.append(gap > 1 ? " ".repeat(gap) : "\n" + " ".repeat(rightColumn));
         }
-        wrap(right, COLUMN);
+        wrap(right, rightColumn);
     }
 
     /** Appends a paragraph that begins, and whose further lines begin, in this column. */

@@ -90,7 +90,7 @@ public final class Main {
     private static int act(Path safe, Path var, List<String> arguments)
             throws UsageError, Client.NotRunning, IOException, InterruptedException {
         if (arguments.isEmpty()) {
-            System.err.print(Help.brief());
+            System.err.print(Help.overview());
             return USAGE;
         }
         switch (arguments.getFirst()) {

@@ -124,7 +124,7 @@ class CommandLineTest {
                 .startsWith("Error: 'module' needs a subcommand: 'module start', ")
                 .contains("'module install', ");
         assertThat(safekit("xyzzy").err())
-                .isEqualTo("Error: there is no command 'xyzzy'; safekit help lists all\n");
+                .isEqualTo("Error: there is no command 'xyzzy'; see safekit help --all\n");
         assertThat(safekit("log", "-m", "a", "-s", "x").err())
                 .startsWith("Error: log: -s takes a number, not 'x'\nusage: safekit log ");
         assertThat(safekit("log", "-m", "a", "-l", "de").err())
@@ -134,12 +134,9 @@ class CommandLineTest {
     }
 
     @Test
-    void help_is_for_all_commands_or_for_one() throws IOException, InterruptedException {
-        Result all = safekit("help");
-        assertThat(all.code()).isZero();
-        assertThat(all.out()).startsWith("usage: safekit ");
-        assertThat(safekit()).isEqualTo(new Result(2, "", Help.brief()));
-        assertThat(Help.brief().lines().count()).isLessThan(30);
+    void help_is_an_overview_or_for_one_command() throws IOException, InterruptedException {
+        assertThat(safekit("help")).isEqualTo(new Result(0, Help.overview(), ""));
+        assertThat(safekit()).isEqualTo(new Result(2, "", Help.overview()));
         Result start = safekit("start", "-h");
         assertThat(start.code()).isZero();
         assertThat(start.out()).startsWith("usage: safekit start -m AM ");

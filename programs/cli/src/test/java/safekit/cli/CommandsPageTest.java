@@ -127,7 +127,7 @@ class CommandsPageTest {
     @Test
     void each_program_for_scripts_is_listed() throws IOException {
         try (Stream<Path> programs = Files.list(ROOT.resolve("packaging/tree/private/bin"))) {
-            assertThat(rows("program").map(row -> code(row[0])))
+            assertThat(rows("program").flatMap(row -> Stream.of(code(row[0]).split("`, `", -1))))
                     .containsExactlyInAnyOrderElementsOf(
                             programs.filter(Files::isExecutable)
                                     .map(file -> file.getFileName().toString())

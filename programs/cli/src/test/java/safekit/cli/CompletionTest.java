@@ -52,7 +52,8 @@ class CompletionTest {
                 .contains("status", "module", "help", "-H")
                 .doesNotContain("-E", "install");
         assertThat(after("maintenance")).contains("on", "off", "run").doesNotContain("begin");
-        assertThat(after("help module")).contains("install").doesNotContain("db");
+        assertThat(after("help")).contains("status", "monitoring", "--all");
+        assertThat(after("help module")).contains("install").doesNotContain("db", "monitoring");
         assertThat(after("-H node1")).contains("state", "-E", "-G");
         assertThat(after("nonsense")).isEmpty();
     }

@@ -16,19 +16,41 @@ class HelpTest {
     }
 
     @Test
-    void the_overview_begins_with_ten_everyday_commands_and_lists_all_by_task() throws UsageError {
+    void the_overview_has_the_everyday_commands_and_the_groups_on_one_screen() throws UsageError {
         String overview = help("help");
         String everyday = overview.split("\n\n", -1)[1];
         assertThat(everyday).startsWith("Everyday commands:\n  status ");
         assertThat(everyday.lines().filter(line -> line.matches("  \\S.*"))).hasSize(10);
-        for (Group group : Group.values()) {
-            assertThat(overview).contains("\n" + group.title() + ":\n");
-        }
+        assertThat(overview).contains(Help.groups()).contains("help --all");
+        // The 24th line is for the shell's prompt.
+        assertThat(overview.lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+        assertThat(help("--help")).isEqualTo(overview);
+    }
+
+    @Test
+    void each_command_is_listed_in_its_group_and_among_all() throws UsageError {
+        String all = help("help --all");
         for (Operation<?> each : Commands.forPeople()) {
-            assertThat(overview).containsPattern("\n  (-H nodes )?" + each.name() + "\\s");
+            String row = "\n  (-H nodes )?" + each.name() + "\\s";
+            assertThat(all).containsPattern(row);
+            assertThat(help("help " + each.group().keyword())).containsPattern(row);
         }
-        assertThat(overview).doesNotContain("maintenance begin");
-        assertThat(overview.lines()).allMatch(line -> line.length() <= 80);
+        assertThat(all).contains("Common options:", "Exit codes:");
+        assertThat(all).doesNotContain("maintenance begin");
+        assertThat(all.lines()).allMatch(line -> line.length() <= 80);
+        assertThat(help("help farm")).doesNotContain("\n  status ");
+    }
+
+    @Test
+    void the_name_of_a_group_hides_no_command() throws UsageError {
+        for (Group group : Group.values()) {
+            assertThat(Commands.lookUp(List.of(group.keyword()))).isNull();
+            assertThat(Commands.family(group.keyword())).allMatch(each -> each.group() == group);
+        }
+        assertThat(help("help maintenance")).contains("\n  maintenance on ", "\n  drill ");
+        assertThat(help("maintenance -h"))
+                .contains("\n  maintenance on ")
+                .doesNotContain("\n  drill ");
     }
 
     @Test

@@ -61,7 +61,7 @@ public final class OpenApi {
         document.put(
                 "tags",
                 Arrays.stream(Operation.Group.values())
-                        .map(group -> object("name", tag(group), "description", group.title()))
+                        .map(group -> object("name", group.keyword(), "description", group.title()))
                         .toList());
         document.put("paths", paths);
         document.put("components", components());
@@ -78,15 +78,11 @@ public final class OpenApi {
         return components;
     }
 
-    private static String tag(Operation.Group group) {
-        return group.name().toLowerCase(Locale.ROOT);
-    }
-
     private Map<String, Object> operation(Route route) {
         Operation<?> operation = route.operation();
         boolean isCommand = !GatewayOperations.SUBJECT.operations().contains(operation);
         var result = object("operationId", operationId(route));
-        result.put("tags", List.of(tag(operation.group())));
+        result.put("tags", List.of(operation.group().keyword()));
         result.put("summary", sentence(operation.summary()));
         if (!operation.description().isEmpty()) {
             result.put("description", operation.description());
