@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2016
+# shellcheck shell=bash disable=SC2016,SC2154
 # The image declares the volume /data. Its program prints a password and keeps running unless it is told to fail.
 container() {
     use_template container ENGINE=podman DIRECTORY=/srv/app PORT=8000 CONTAINER_PORT=8000 "$@"
@@ -69,7 +69,8 @@ test_compose() { # with Podman's implementation of Docker's API
 
 test_docker_leaves_the_settings_of_a_node_where_they_are() {
     local row mode path expected
-    use_template docker DIRECTORY=/srv/image
+    cd "$templates/libexec/docker" || return
+    export DIRECTORY=/srv/image
     mkdir -p /etc/{netplan,network,sysconfig,wireguard,systemd/network,ssl/shop,consul.d} /var/{log,backups}/shop
     touch /etc/netplan/01.yaml /etc/network/interfaces /etc/default/shop
     for row in ro:/etc/netplan:node rw:/etc/netplan:shared ro:/etc/netplan/01.yaml:node ro:/etc/network/interfaces:node \

@@ -66,11 +66,12 @@ public final class RestartSurvey {
             throws IOException {
         return config.mode() == Mode.MIRROR
                 && config.service().escalates()
-                && stopScriptHas(module, "services \"$@\"");
+                && scriptHas(module, Family.prim.stop(), "services \"$@\"");
     }
 
-    private static boolean stopScriptHas(ModuleHome module, String text) throws IOException {
-        Path script = Scripts.find(module.userBin(), Family.prim.stop());
+    private static boolean scriptHas(ModuleHome module, String name, String text)
+            throws IOException {
+        Path script = Scripts.find(module.userBin(), name);
         return script != null
                 && Files.readString(script, StandardCharsets.ISO_8859_1).contains(text);
     }
@@ -122,7 +123,10 @@ public final class RestartSurvey {
         }
         List<ResolvedService> services =
                 Systemctl.SYSTEM.isBooted() ? ModuleServices.resolve(names) : List.of();
-        boolean selectsContainers = stopScriptHas(module, RestartScope.CONTAINERS);
+        // An update may have kept one of the two, because it was edited.
+        boolean selectsContainers =
+                scriptHas(module, Family.prim.stop(), RestartScope.CONTAINERS)
+                        && scriptHas(module, Family.prim.start(), RestartScope.CONTAINERS);
         var uses = new ArrayList<RestartScope.Use>();
         for (var each : users) {
             ControlGroup group = ControlGroup.of(each.getKey().id());

@@ -13,7 +13,9 @@ class NodePathsTest {
     @Test
     void the_scripts_have_the_same_list() {
         Fixtures.golden(
-                Path.of(System.getProperty("repository.root"), "templates/docker/bin/node-paths"),
+                Path.of(
+                        System.getProperty("repository.root"),
+                        "templates/libexec/docker/node-paths"),
                 """
                 # shellcheck shell=sh disable=SC2034 # survey uses the variables
                 # What belongs to a node. NodePathsTest generates this file from the class NodePaths.
