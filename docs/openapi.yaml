@@ -14767,9 +14767,12 @@ components:
           type: string
         title:
           type: string
+        imports:
+          type: boolean
       required:
       - name
       - backup
+      - imports
     TestReport:
       type: object
       properties:

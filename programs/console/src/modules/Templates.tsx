@@ -31,9 +31,9 @@ const CATEGORIES = ['generic', 'whole', 'published', 'cloud', 'backup', 'other',
 const ANY_SERVICE = 'generic/mirror.safe';
 const MODES = ['mirror', 'farm', 'light'] as const;
 
-function categoryOf({ category, name }: Template) {
+function categoryOf({ category, name, imports }: Template) {
   if (/^published\/(aws|azure|gcp|hetzner)\.safe$/.test(name)) return 'cloud';
-  if (/^published\/(server|docker)\.safe$/.test(name)) return 'whole';
+  if (imports && category === 'published') return 'whole';
   return CATEGORIES.find((each) => each === category) ?? 'other';
 }
 

@@ -18,6 +18,7 @@ public record TemplateList(List<Template> templates) implements Result {
      * @param description from its template.xml, or the comment before {@code <safe>} in its
      *     userconfig.xml
      * @param title null unless it has a template.xml
+     * @param imports whether init copies a running server or engine into the module
      */
     public record Template(
             String name,
@@ -26,7 +27,8 @@ public record TemplateList(List<Template> templates) implements Result {
             @Nullable String error,
             @Nullable String category,
             @Nullable String description,
-            @Nullable String title) {}
+            @Nullable String title,
+ boolean imports) {}
 
     @Override
     public void print(Printer out) {

@@ -1,5 +1,7 @@
 package safekit.node.script;
 
+import safekit.core.config.module.application.ApplicationKind.Hook;
+import safekit.core.config.module.application.ApplicationKind;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +41,7 @@ import safekit.node.home.ModuleHome;
  */
 public record ApplicationLog(ModuleHome home, Map<String, String> environment, boolean runsScript) {
     /** The name of the script, and the source of its log. */
-    public static final String SCRIPT = "application_log";
+    public static final String SCRIPT = Hook.APPLICATION_LOG.script();
 
     private static final int MAX_LINE_LENGTH = 4000;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -77,9 +79,11 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment, b
 
     /** Whether the script {@link #SCRIPT} provides one of the logs. */
     public boolean hasScript() {
-        return runsScript
-                && User.isSelfContained(environment)
-                && Scripts.find(home.userBin(), SCRIPT) != null;
+        return runsScript && Scripts.find(home.userBin(), kind(), Hook.APPLICATION_LOG) != null;
+    }
+
+    private ApplicationKind kind() {
+        return ApplicationKind.of(environment, List.of());
     }
 
     public Mark mark() {
@@ -315,7 +319,7 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment, b
     }
 
     private boolean isImportLog(String name) {
-        return name.startsWith("import-") && User.isSelfContained(environment);
+        return name.startsWith("import-") && kind().calls(Hook.IMPORT);
     }
 
     /** The newest files, oldest first. */

@@ -1,5 +1,7 @@
 package safekit.node.script;
 
+import safekit.core.config.module.application.ApplicationKind.Hook;
+import safekit.core.config.module.application.ApplicationKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -358,6 +360,11 @@ public final class Scripts {
             }
         }
         return null;
+    }
+
+    /** Null unless the directory has that script, and SafeKit calls it for this application. */
+    public static @Nullable Path find(Path directory, ApplicationKind kind, Hook hook) {
+        return kind.calls(hook) ? find(directory, hook.script()) : null;
     }
 
     private ScriptEnd awaitStart(Script script, String name) {

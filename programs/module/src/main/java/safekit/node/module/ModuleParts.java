@@ -291,7 +291,7 @@ final class ModuleParts {
      * @return the configuration with all checkers
      */
     ModuleConfig reconfigure(ModuleConfig next) {
-        boolean hasOtherPorts = !config.checkedPorts().equals(next.checkedPorts());
+        boolean hasOtherPorts = !config.kind().checkedPorts().equals(next.kind().checkedPorts());
         config = GeneratedCheckers.keep(config, next);
         maxLoop.reconfigure(config.service());
         if (config.service().boot() != BootSetting.IGNORE) {

@@ -125,7 +125,7 @@ public final class MacroChange {
         return !changed.keySet().stream()
                 .allMatch(name ->
                         switch (name) {
-                            case User.PORTS -> config.isSelfContained();
+                            case User.PORTS -> config.kind().checksPorts();
                             case User.SERVICES, User.HELPERS -> selectsServices;
                             default -> false;
                         });

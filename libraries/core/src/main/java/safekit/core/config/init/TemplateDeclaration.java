@@ -1,5 +1,7 @@
 package safekit.core.config.init;
 
+import java.util.HashMap;
+import safekit.core.config.module.application.ApplicationKind;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -49,14 +51,15 @@ public record TemplateDeclaration(
                         .toList());
     }
 
-    /** Whether a template's userconfig.xml, whose macros have no values yet, sets that variable. */
-    public static boolean isSelfContained(String userconfig) {
-        return XmlReader.read(userconfig, new Findings("userconfig.xml")).stream()
+    /** Reads a template's userconfig.xml. Its macros have no values yet, so there is no root. */
+    public static ApplicationKind kindOf(String userconfig) {
+        var variables = new HashMap<String, String>();
+        XmlReader.read(userconfig, new Findings("userconfig.xml")).stream()
                 .flatMap(safe -> safe.children("service").stream())
                 .flatMap(service -> service.children("user").stream())
                 .flatMap(user -> user.children("var").stream())
-                .anyMatch(each ->
-                        User.isSelfContained(Map.of(each.value("name"), each.value("value"))));
+                .forEach(each -> variables.put(each.value("name"), each.value("value")));
+        return ApplicationKind.of(variables, List.of());
     }
 
     public boolean isImplicit() {

@@ -1,5 +1,7 @@
 package safekit.core.config.module;
 
+import java.util.Map;
+import safekit.core.config.module.application.ApplicationKind;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -66,14 +68,10 @@ public record ModuleConfig(
         return rfs == null ? List.of() : rfs.directories();
     }
 
-    /** See {@link User#isSelfContained}. */
-    public boolean isSelfContained() {
-        return user != null && user.isSelfContained();
-    }
-
-    /** The value of {@link User#PORTS} in a self-contained module. */
-    public List<String> checkedPorts() {
-        return user != null && user.isSelfContained() ? user.words(User.PORTS) : List.of();
+    public ApplicationKind kind() {
+        return ApplicationKind.of(
+                user == null ? Map.of() : user.values(),
+                images().stream().map(ReplicatedDirectory::directory).toList());
     }
 
     /** The replicated directories that hold an image. */

@@ -1,5 +1,6 @@
 package safekit.core.diagnostics.health;
 
+import safekit.core.config.module.application.ApplicationKind;
 import java.util.List;
 import java.util.Objects;
 import safekit.core.config.cluster.ClusterConfig;
@@ -13,7 +14,6 @@ import safekit.core.diagnostics.status.ConfiguredProtection;
  * What the comparison needs to know about a module's configuration.
  *
  * @param replicates whether it has replicated directories
- * @param selfContained whether the application brings its own packages and accounts
  * @param heartbeatNetworks lans with the same addresses count as one
  * @param spareNodes the nodes of the cluster that do not run the module, and could be its arbiter
  * @param userconfig the path of its userconfig.xml, for remedies
@@ -22,7 +22,7 @@ public record CheckedModule(
         String name,
         boolean mirror,
         boolean replicates,
-        boolean selfContained,
+        ApplicationKind kind,
         long heartbeatNetworks,
         ConfiguredProtection protection,
         List<String> spareNodes,
@@ -46,7 +46,7 @@ public record CheckedModule(
                 name,
                 config.mode() == Mode.MIRROR,
                 !config.directories().isEmpty(),
-                config.isSelfContained(),
+                config.kind(),
                 Lan.distinctFor(nodes, lans).size(),
                 ConfiguredProtection.of(config),
                 cluster.nodes().stream().filter(node -> !nodes.contains(node)).toList(),

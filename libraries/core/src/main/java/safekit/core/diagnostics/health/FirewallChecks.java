@@ -23,8 +23,8 @@ public final class FirewallChecks {
     public static boolean appliesTo(ModuleConfig config) {
         User user = config.user();
         return config.mode() != Mode.LIGHT
-                && (user == null
-                        || (!user.isSelfContained() && user.words("CONTAINER_PORT").isEmpty()));
+                && config.kind().usesNodeFirewall()
+                && (user == null || user.words("CONTAINER_PORT").isEmpty());
     }
 
     /** The ports that the configuration names, which are known before the application runs. */

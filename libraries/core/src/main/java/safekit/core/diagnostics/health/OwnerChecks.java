@@ -28,7 +28,7 @@ record OwnerChecks(NodeFacts reference, NodeFacts standby) {
             CheckedModule module, NodeFacts reference, List<NodeFacts> nodes, CheckLog log) {
         boolean comparable =
                 module.replicates()
-                        && !module.selfContained()
+                        && module.kind().comparesNodes()
                         && nodes.size() > 1
                         && rolesAreKnown(nodes)
                         && NodeFacts.allHave(nodes, Fact.Topic.ACCOUNTS)

@@ -46,12 +46,9 @@ public record DrillPlan(
                 ports.add(tcp.to().port());
             }
         }
-        User user = config.user();
-        if (user != null && user.isSelfContained()) {
-            user.words("PORTS").stream()
+        config.kind().checkedPorts().stream()
                     .filter(word -> word.matches("[1-9]\\d{0,4}"))
                     .forEach(word -> ports.add(Integer.valueOf(word)));
-        }
         return ports.stream().findFirst();
     }
 

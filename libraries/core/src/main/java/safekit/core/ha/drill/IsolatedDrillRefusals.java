@@ -24,7 +24,7 @@ public final class IsolatedDrillRefusals {
             return Optional.of(phrase("isolated.refused.scripts"));
         }
 
-        if (user.isSelfContained()) {
+        if (config.kind().runsContainers()) {
             return Optional.empty();
         }
         if (sets(user, "REPLACES", "nfs-server.*")

@@ -1,5 +1,6 @@
 package safekit.core.replication.backup;
 
+import safekit.core.config.module.application.ApplicationKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,35 +30,30 @@ public record FileSelection(List<String> plain, Map<String, List<Member>> inImag
      * @param paths absolute and clean
      * @param directories all replicated directories
      * @param images those of them that hold an image
-     * @param selfContained whether any other path is a path of the first image's directory {@code
-     *     root}
+     * @param kind tells where any other path is stored
      */
     public static FileSelection of(
             List<String> paths,
             List<String> directories,
             List<String> images,
-            boolean selfContained) {
+            ApplicationKind kind) {
         var plain = new ArrayList<String>();
         var inImages = new LinkedHashMap<String, List<Member>>();
         for (String path : paths.stream().distinct().toList()) {
+            boolean isReplicated =
+                    directories.stream().anyMatch(each -> Paths.contains(each, path));
+            String stored = isReplicated ? path : kind.storedPath(path);
             String image =
-                    images.stream().filter(each -> hides(each, path)).findFirst().orElse(null);
-            Member member;
-            if (image != null) {
-                String root = image + "/root";
-                member =
-                        selfContained && Paths.contains(root, path)
-                                ? new Member(path, root, path.substring(root.length()))
-                                : new Member(path, "/", path);
-            } else if (selfContained
-                    && !images.isEmpty()
-                    && directories.stream().noneMatch(each -> Paths.contains(each, path))) {
-                image = images.getFirst();
-                member = new Member(path, image + "/root", path);
-            } else {
+                    images.stream().filter(each -> hides(each, stored)).findFirst().orElse(null);
+            if (image == null) {
                 plain.add(path);
                 continue;
             }
+            Member member =
+                    kind.root()
+                            .filter(root -> Paths.contains(root, stored))
+                            .map(root -> new Member(path, root, stored.substring(root.length())))
+                            .orElse(new Member(path, "/", path));
             inImages.computeIfAbsent(image, _ -> new ArrayList<>()).add(member);
         }
         return new FileSelection(plain, inImages);

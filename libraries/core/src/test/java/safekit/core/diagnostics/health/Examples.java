@@ -1,5 +1,7 @@
 package safekit.core.diagnostics.health;
 
+import java.util.Optional;
+import safekit.core.config.module.application.ApplicationKind;
 import java.util.List;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
@@ -17,7 +19,7 @@ final class Examples {
                     "db",
                     true,
                     true,
-                    false,
+                    ApplicationKind.NATIVE,
                     2,
                     new ConfiguredProtection(
                             ProtectionState.Kind.WITNESS,

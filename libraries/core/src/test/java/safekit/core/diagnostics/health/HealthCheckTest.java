@@ -11,6 +11,8 @@ import static safekit.core.diagnostics.health.Examples.secondary;
 import static safekit.core.diagnostics.health.Examples.silent;
 import static safekit.core.diagnostics.health.Examples.user;
 
+import java.util.Optional;
+import safekit.core.config.module.application.ApplicationKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -192,7 +194,7 @@ class HealthCheckTest {
                         "db",
                         true,
                         true,
-                        true,
+                        new ApplicationKind.SelfContained(Optional.empty(), List.of()),
                         2,
                         Examples.DB.protection(),
                         List.of(),
@@ -248,7 +250,7 @@ class HealthCheckTest {
                         "db",
                         true,
                         true,
-                        false,
+                        ApplicationKind.NATIVE,
                         1,
                         new ConfiguredProtection(
                                 ProtectionState.Kind.NONE,

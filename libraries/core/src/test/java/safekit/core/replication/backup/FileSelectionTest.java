@@ -2,6 +2,8 @@ package safekit.core.replication.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
+import safekit.core.config.module.application.ApplicationKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import safekit.core.replication.backup.FileSelection.Member;
@@ -12,7 +14,10 @@ class FileSelectionTest {
                 List.of(paths),
                 List.of("/srv/plain", "/srv/image"),
                 List.of("/srv/image"),
-                selfContained);
+                selfContained
+                        ? new ApplicationKind.SelfContained(
+                                Optional.of("/srv/image/root"), List.of())
+                        : ApplicationKind.NATIVE);
     }
 
     @Test

@@ -52,7 +52,7 @@ public record StandbyFiles(DaemonContext context) {
 
     /** An application that brings its own files along uses none of the node's. */
     static boolean appliesTo(ModuleConfig config) {
-        return !config.directories().isEmpty() && !config.isSelfContained();
+        return !config.directories().isEmpty() && config.kind().comparesNodes();
     }
 
     /**

@@ -91,8 +91,8 @@ public final class ApplicationPackages {
         List<String> services = services(config);
         var names = new HashSet<String>();
         new ServiceFacts(config, services).packages().forEach(each -> names.add(each.name()));
-        if (config.isSelfContained()) {
-            return names::contains; // Its programs do not come from the node's packages.
+        if (!config.kind().runsNodePrograms()) {
+            return names::contains;
         }
         for (MonitoredProcess each : config.processes()) {
             if (!each.service() && each.atMost() != 0) {

@@ -1,5 +1,6 @@
 package safekit.node.admin.imports;
 
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,8 +72,7 @@ public final class ImportFeature implements Feature {
     }
 
     private boolean imports(String name) {
-        return Scripts.find(context.home().module(name).userBin(), ImportScript.NAME) != null
-                && context.modules().isSelfContained(name);
+        return context.modules().hasHook(name, Hook.IMPORT);
     }
 
     private boolean isPending(String name) {

@@ -237,7 +237,7 @@ public record CommandRuns(
         ControlGroup group = ModuleGroup.of(module.name());
         return group != null
                 && serves(module.name())
-                && !modules.requiredConfig(module.name()).isSelfContained()
+                && modules.requiredConfig(module.name()).kind().runsNodePrograms()
                 && !new MaintenanceFiles(module).window().on()
                 && ControlGroup.members().getOrDefault(group, List.of()).stream()
                         .flatMap(pid -> ProcessHandle.of(pid).stream())

@@ -1,5 +1,6 @@
 package safekit.node.admin.monitoring;
 
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ import safekit.node.store.MaintenanceFiles;
 final class ReportMonitor implements ProblemBoard.Source {
     static final String SUBJECT = "the state of the application";
 
-    private static final String SCRIPT = "report";
+    private static final String SCRIPT = Hook.REPORT.script();
     private static final Duration INTERVAL = Duration.ofSeconds(20);
 
     /** A command gets a report of this age, and otherwise waits a moment for a new one. */
@@ -60,8 +61,7 @@ final class ReportMonitor implements ProblemBoard.Source {
     }
 
     boolean hasScript(String module) {
-        return Scripts.find(context.home().module(module).userBin(), SCRIPT) != null
-                && context.modules().isSelfContained(module);
+        return context.modules().hasHook(module, Hook.REPORT);
     }
 
     @Override

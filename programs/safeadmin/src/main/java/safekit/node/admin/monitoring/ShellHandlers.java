@@ -1,5 +1,7 @@
 package safekit.node.admin.monitoring;
 
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -33,18 +35,18 @@ record ShellHandlers(DaemonContext context, StatusHandlers status) {
         }
         ModuleHome module = context.configured(call);
         String name = module.name();
-        User user = context.modules().requiredConfig(name).user();
-        Path script = Scripts.find(module.userBin(), "shell");
-        if (user == null || !user.isSelfContained() || script == null) {
+        ModuleConfig config = context.modules().requiredConfig(name);
+        Path script = Scripts.find(module.userBin(), config.kind(), Hook.SHELL);
+        if (script == null) {
             throw new CommandFailed(Code.NOT_FOUND, "the module %s has no shell".formatted(name))
                     .because(
-                            "that needs SELF_CONTAINED and the script bin/shell, which a module of server.safe has");
+                            "that needs a self-contained module with the script bin/shell, such as one of server.safe");
         }
         if (!context.states().of(name).state().serves()) {
             throw notHere(name);
         }
         return new ShellCommand(
-                module.userBin().toString(), Scripts.environment(module, user), script.toString());
+                module.userBin().toString(), Scripts.environment(module, config.user()), script.toString());
     }
 
     /** Also while its application fails, when a shell is needed most. */

@@ -54,7 +54,7 @@ record Deployment(Site site) {
         Path data = StoreVolume.of(plan).open().promoted();
         Map<String, Condition> configured = nodes.conditions(module);
         var entries = new ArrayList<String>();
-        if (!config.isSelfContained()) {
+        if (config.kind().comparesNodes()) {
             IdComparison.serviceUsers(config).forEach(each -> entries.add("user " + each));
             config.directories().forEach(each -> entries.add("owner " + each.directory()));
         }
@@ -102,7 +102,7 @@ record Deployment(Site site) {
                                     .with(InitOperations.DIRECTORY, each.directory()));
         }
         IdCorrections ids = new IdComparison(context).with(server, config);
-        if (!config.isSelfContained() && !ids.arguments().isEmpty()) {
+        if (config.kind().comparesNodes() && !ids.arguments().isEmpty()) {
             throw new CommandFailed(
                             Code.CONFLICT,
                             "the ids on %s differ from those in the data".formatted(server))

@@ -88,7 +88,7 @@ final class Fitness {
     List<Problem> compare(ReplicaPlan plan) throws IOException, CommandFailed {
         ModuleConfig config = nodes.context().modules().requiredConfig(plan.module());
         var problems = new ArrayList<Problem>();
-        if (!config.isSelfContained()) {
+        if (config.kind().comparesNodes()) {
             IdCorrections ids = new IdComparison(nodes.context()).with(plan.node(), config);
             if (!ids.arguments().isEmpty()) {
                 problems.add(

@@ -1,5 +1,6 @@
 package safekit.node.admin.replica;
 
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -320,7 +321,7 @@ record SetupHandlers(
 
     /** A module with a shell runs a system of its own, which gets all ports of its address. */
     private static boolean ownsItsAddress(ModuleHome module, ModuleConfig config) {
-        return config.isSelfContained() && Scripts.find(module.userBin(), "shell") != null;
+        return Scripts.find(module.userBin(), config.kind(), Hook.SHELL) != null;
     }
 
     /** An older node would keep running the application after a promotion. */
@@ -347,7 +348,7 @@ record SetupHandlers(
 
     /** Those of the replicated directories, as {@code uid:name}, if the node's accounts matter. */
     static List<String> owners(ModuleConfig config) throws IOException {
-        if (config.isSelfContained()) {
+        if (!config.kind().comparesNodes()) {
             return List.of();
         }
         var owners = new ArrayList<String>();

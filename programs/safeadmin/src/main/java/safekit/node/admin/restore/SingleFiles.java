@@ -1,5 +1,6 @@
 package safekit.node.admin.restore;
 
+import safekit.core.config.module.application.ApplicationKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ public final class SingleFiles {
                                 .toList(),
                         directories,
                         images,
-                        config != null && config.isSelfContained());
+                        config == null ? ApplicationKind.NATIVE : config.kind());
         Optional<String> nested = selection.nested();
         if (nested.isPresent()) {
             throw CommandFailed.invalid(

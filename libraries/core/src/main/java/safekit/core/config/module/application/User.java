@@ -1,5 +1,6 @@
 package safekit.core.config.module.application;
 
+import java.util.stream.Collectors;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +29,6 @@ public record User(
 
     /** The variable that names the distribution's unit for a template's server. */
     public static final String REPLACES = "REPLACES";
-
-    /** The variable that is {@code yes} if the application's whole environment is replicated. */
-    public static final String SELF_CONTAINED = "SELF_CONTAINED";
 
     /** The variable that lists the TCP ports which a self-contained module's checker tests. */
     public static final String PORTS = "PORTS";
@@ -72,15 +70,10 @@ public record User(
         return words("HEALTH_PROBE").equals(List.of("yes"));
     }
 
-    /** Whether the application depends on none of the node's packages, accounts and files. */
-    public boolean isSelfContained() {
-        return words(SELF_CONTAINED).equals(List.of("yes"));
-    }
-
-    /** The same, for the scripts' environment. */
-    public static boolean isSelfContained(Map<String, String> environment) {
-        return ScriptReader.words(environment.getOrDefault(SELF_CONTAINED, ""))
-                .equals(List.of("yes"));
+    /** The variables by their names. The last definition counts. */
+    public Map<String, String> values() {
+        return variables.stream()
+                .collect(Collectors.toMap(Variable::name, Variable::value, (_, last) -> last));
     }
 
     /** Whether clients are served without this monitored service. */

@@ -1,5 +1,6 @@
 package safekit.node.admin.config.archive;
 
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ public record Template(Path archive, String userconfig, TemplateDeclaration decl
     /** Whether it copies a running source into the module before the first start. */
     public boolean imports() throws IOException, CommandFailed {
         return !declaration.isImplicit()
-                && TemplateDeclaration.isSelfContained(userconfig)
+                && TemplateDeclaration.kindOf(userconfig).calls(Hook.IMPORT)
                 && ModuleArchive.file(archive, Path.of("bin/import")) != null;
     }
 

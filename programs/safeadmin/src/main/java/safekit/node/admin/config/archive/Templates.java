@@ -50,10 +50,11 @@ public record Templates(Home home) {
                     null,
                     category,
                     declared.isImplicit() ? description(xml) : declared.description(),
-                    declared.isImplicit() ? null : declared.title());
+                    declared.isImplicit() ? null : declared.title(),
+ template.imports());
         } catch (CommandFailed | IOException e) {
             return new TemplateList.Template(
-                    name.toString(), null, isBackup(file), e.getMessage(), category, null, null);
+                    name.toString(), null, isBackup(file), e.getMessage(), category, null, null, false);
         }
     }
 

@@ -208,8 +208,8 @@ public record ChangeReview(DaemonContext context, Call call) {
             return;
         }
         HostAddress address = next.virtualAddresses().getFirst().address();
-        for (String port : next.checkedPorts()) {
-            if (port.matches("[0-9]{1,5}") && !before.checkedPorts().contains(port)) {
+        for (String port : next.kind().checkedPorts()) {
+            if (port.matches("[0-9]{1,5}") && !before.kind().checkedPorts().contains(port)) {
                 try (var socket = new Socket()) {
                     socket.connect(
                             new InetSocketAddress(

@@ -1,5 +1,6 @@
 package safekit.node.admin.config.local;
 
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -100,10 +101,9 @@ public final class ChangeTrial {
 
     /** Its source may still have the address. That is checked by init, and before the handover. */
     private boolean isNewImport() throws IOException {
-        return change.next().isSelfContained()
-                && !context.modules().isConfigured(module)
-                && Scripts.find(context.home().module(module).current().resolve("bin"), "import")
-                        != null;
+        Path bin = context.home().module(module).current().resolve("bin");
+        return !context.modules().isConfigured(module)
+                && Scripts.find(bin, change.next().kind(), Hook.IMPORT) != null;
     }
 
     /** Those of the selected virtual IP addresses that a machine has now. */

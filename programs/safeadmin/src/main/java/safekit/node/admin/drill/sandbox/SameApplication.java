@@ -84,8 +84,7 @@ public final class SameApplication {
                 }
             }
         }
-        // A self-contained application has no other data that it could open instead.
-        List<String> open = config.isSelfContained() ? List.of() : openFiles(config);
+        List<String> open = config.kind().seesNodeData() ? openFiles(config) : List.of();
         return new PrimarySample(
                 OwnNode.shortName(),
                 config.directories().stream()

@@ -150,7 +150,7 @@ public final class SandboxService {
                 command.add("host=" + address + " " + each.address().host());
             }
         }
-        if (config.isSelfContained()) {
+        if (config.kind().runsContainers()) {
             command.add("containers");
         }
         command.add("module=" + module.name());

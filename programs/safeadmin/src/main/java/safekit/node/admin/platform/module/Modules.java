@@ -1,5 +1,7 @@
 package safekit.node.admin.platform.module;
 
+import safekit.node.script.Scripts;
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,10 +152,12 @@ public record Modules(Home home) {
         }
     }
 
-    /** Whether its scripts import, report, shell and application_log are meant for SafeKit. */
-    public boolean isSelfContained(String name) {
-        ModuleConfig config = readable(name);
-        return config != null && config.isSelfContained();
+    /** Whether the module has this script, and SafeKit calls it. */
+    public boolean hasHook(String name, Hook hook) {
+        // Few modules have the file, so the others need not be parsed.
+        ModuleConfig config =
+                Scripts.find(home(name).userBin(), hook.script()) == null ? null : readable(name);
+        return config != null && config.kind().calls(hook);
     }
 
     /** When the module was last configured, in seconds since 1970. */

@@ -152,7 +152,7 @@ public final class Requirements {
                 continue;
             }
             // A running server or engine mounts its own file systems inside its image.
-            boolean inUse = config.isSelfContained() && mounts.image(real) != null;
+            boolean inUse = config.kind().runsContainers() && mounts.image(real) != null;
             List<Mount> below = inUse ? List.of() : mounts.below(real);
             if (!below.isEmpty()) {
                 findings.error(
