@@ -180,7 +180,8 @@ class MechanismsTest {
     /** Features ask it a named question, so that each says why the kind matters there. */
     @Test
     void the_kind_of_an_application_is_read_by_application_kind() throws IOException {
-        Pattern test = Pattern.compile("SELF_CONTAINED|\\bSelfContained\\b|ApplicationKind\\.Native\\b");
+        Pattern test =
+                Pattern.compile("SELF_CONTAINED|\\bSelfContained\\b|ApplicationKind\\.Native\\b");
         var users = new TreeSet<String>();
         for (Path file : TidyTest.sources()) {
             if (file.toString().matches(".*/(libraries|programs)/[^/]+/src/main/.*")

@@ -28,7 +28,7 @@ public record TemplateList(List<Template> templates) implements Result {
             @Nullable String category,
             @Nullable String description,
             @Nullable String title,
- boolean imports) {}
+            boolean imports) {}
 
     @Override
     public void print(Printer out) {

@@ -1,7 +1,5 @@
 package safekit.node.script;
 
-import safekit.core.config.module.application.ApplicationKind.Hook;
-import safekit.core.config.module.application.ApplicationKind;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +17,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.api.monitoring.ApplicationLogs.Log;
+import safekit.core.config.module.application.ApplicationKind;
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import safekit.core.config.module.application.User;
 import safekit.core.diagnostics.message.ErrorLines;
 import safekit.core.diagnostics.message.JournalLines;

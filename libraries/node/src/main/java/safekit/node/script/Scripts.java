@@ -1,7 +1,5 @@
 package safekit.node.script;
 
-import safekit.core.config.module.application.ApplicationKind.Hook;
-import safekit.core.config.module.application.ApplicationKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.LocalTimestamp;
+import safekit.core.config.module.application.ApplicationKind;
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.diagnostics.message.LogLine;

@@ -1,14 +1,12 @@
 package safekit.core.config.init;
 
 import java.util.HashMap;
-import safekit.core.config.module.application.ApplicationKind;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import safekit.core.config.Findings;
 import safekit.core.config.Parsed;
 import safekit.core.config.module.FilledTemplate;
-import safekit.core.config.module.application.User;
+import safekit.core.config.module.application.ApplicationKind;
 import safekit.core.config.xml.ElementReader;
 import safekit.core.config.xml.XmlElement;
 import safekit.core.config.xml.XmlReader;

@@ -1,12 +1,12 @@
 package safekit.core.config.module;
 
-import java.util.Map;
-import safekit.core.config.module.application.ApplicationKind;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.address.AddressConfig;
 import safekit.core.config.module.address.VirtualIp;
+import safekit.core.config.module.application.ApplicationKind;
 import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.config.module.application.User;

@@ -1,11 +1,11 @@
 package safekit.core.diagnostics.health;
 
-import safekit.core.config.module.application.ApplicationKind;
 import java.util.List;
 import java.util.Objects;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.Lan;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.application.ApplicationKind;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.status.ConfiguredProtection;

@@ -175,7 +175,9 @@ record ServiceChecks(CheckedModule module, NodeFacts reference, List<NodeFacts> 
 
     /** Compares each node with the reference, if they have the facts of this topic. */
     private void pairwise(Topic topic, Comparison comparison, Text ok, CheckLog log) {
-        if (!module.kind().comparesNodes() || nodes.size() < 2 || !NodeFacts.allHave(nodes, topic)) {
+        if (!module.kind().comparesNodes()
+                || nodes.size() < 2
+                || !NodeFacts.allHave(nodes, topic)) {
             return;
         }
         List<String> services = services();

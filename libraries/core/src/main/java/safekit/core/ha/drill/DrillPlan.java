@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
-import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.Fencing;
@@ -47,8 +46,8 @@ public record DrillPlan(
             }
         }
         config.kind().checkedPorts().stream()
-                    .filter(word -> word.matches("[1-9]\\d{0,4}"))
-                    .forEach(word -> ports.add(Integer.valueOf(word)));
+                .filter(word -> word.matches("[1-9]\\d{0,4}"))
+                .forEach(word -> ports.add(Integer.valueOf(word)));
         return ports.stream().findFirst();
     }
 

@@ -1,12 +1,12 @@
 package safekit.core.replication.backup;
 
-import safekit.core.config.module.application.ApplicationKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import safekit.core.config.module.application.ApplicationKind;
 import safekit.core.config.module.replication.Image;
 import safekit.core.config.module.replication.Paths;
 

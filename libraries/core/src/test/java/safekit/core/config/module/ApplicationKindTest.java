@@ -10,16 +10,16 @@ import safekit.core.config.module.application.ApplicationKind;
 class ApplicationKindTest {
     private static String userconfig(String first, String last) {
         return """
-               <safe><service mode="mirror">
-                 <heart><heartbeat name="default"/></heart>
-                 <rfs><replicated dir="/srv/plain"/><replicated dir="/srv/image" image="1G"/></rfs>
-                 <user>
-                   <var name="SELF_CONTAINED" value="%s"/>
-                   <var name="PORTS" value="80, 443"/>
-                   <var name="SELF_CONTAINED" value="%s"/>
-                 </user>
-               </service></safe>
-               """
+        <safe><service mode="mirror">
+          <heart><heartbeat name="default"/></heart>
+          <rfs><replicated dir="/srv/plain"/><replicated dir="/srv/image" image="1G"/></rfs>
+          <user>
+            <var name="SELF_CONTAINED" value="%s"/>
+            <var name="PORTS" value="80, 443"/>
+            <var name="SELF_CONTAINED" value="%s"/>
+          </user>
+        </service></safe>
+        """
                 .formatted(first, last);
     }
 

@@ -1,11 +1,10 @@
 package safekit.core.diagnostics.health;
 
-import java.util.Optional;
-import safekit.core.config.module.application.ApplicationKind;
 import java.util.List;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
+import safekit.core.config.module.application.ApplicationKind;
 import safekit.core.diagnostics.health.Fact.Kind;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.ConfiguredProtection;

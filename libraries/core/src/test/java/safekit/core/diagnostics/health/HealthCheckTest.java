@@ -11,12 +11,12 @@ import static safekit.core.diagnostics.health.Examples.secondary;
 import static safekit.core.diagnostics.health.Examples.silent;
 import static safekit.core.diagnostics.health.Examples.user;
 
-import java.util.Optional;
-import safekit.core.config.module.application.ApplicationKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import safekit.core.config.module.application.ApplicationKind;
 import safekit.core.diagnostics.health.Fact.Kind;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.ProblemCode;

@@ -2,10 +2,10 @@ package safekit.core.replication.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
-import safekit.core.config.module.application.ApplicationKind;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import safekit.core.config.module.application.ApplicationKind;
 import safekit.core.replication.backup.FileSelection.Member;
 
 class FileSelectionTest {

@@ -1,6 +1,5 @@
 package safekit.node.admin.imports;
 
-import safekit.core.config.module.application.ApplicationKind.Hook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import safekit.core.base.ModuleState;
 import safekit.core.config.Finding;
 import safekit.core.config.IpAddress;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.replication.Image;
 import safekit.core.diagnostics.problem.Language;
@@ -38,7 +38,6 @@ import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.supervision.BootStarts;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
-import safekit.node.script.Scripts;
 import safekit.node.store.GenerationFile;
 
 /** Copies a source for {@code init}, and hands it over in the first {@code prim}. Thread-safe. */

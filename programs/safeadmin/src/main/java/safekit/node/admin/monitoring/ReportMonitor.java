@@ -1,6 +1,5 @@
 package safekit.node.admin.monitoring;
 
-import safekit.core.config.module.application.ApplicationKind.Hook;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.monitoring.WorkloadState;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;

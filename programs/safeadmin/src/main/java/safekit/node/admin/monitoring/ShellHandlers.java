@@ -1,7 +1,5 @@
 package safekit.node.admin.monitoring;
 
-import safekit.core.config.module.ModuleConfig;
-import safekit.core.config.module.application.ApplicationKind.Hook;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -10,7 +8,8 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ServiceOperations;
 import safekit.api.control.ShellCommand;
-import safekit.core.config.module.application.User;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import safekit.core.diagnostics.status.Member;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
@@ -46,7 +45,9 @@ record ShellHandlers(DaemonContext context, StatusHandlers status) {
             throw notHere(name);
         }
         return new ShellCommand(
-                module.userBin().toString(), Scripts.environment(module, config.user()), script.toString());
+                module.userBin().toString(),
+                Scripts.environment(module, config.user()),
+                script.toString());
     }
 
     /** Also while its application fails, when a shell is needed most. */

@@ -1,6 +1,5 @@
 package safekit.node.admin.replica;
 
-import safekit.core.config.module.application.ApplicationKind.Hook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import safekit.core.config.IpAddress;
 import safekit.core.config.module.Macro;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.address.LocalAddress;
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import safekit.core.config.module.replication.Schedule;
 import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.problem.Problem;

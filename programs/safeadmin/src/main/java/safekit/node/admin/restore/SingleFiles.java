@@ -1,6 +1,5 @@
 package safekit.node.admin.restore;
 
-import safekit.core.config.module.application.ApplicationKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.BackupOperations;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.application.ApplicationKind;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.replication.backup.FileSelection;
 import safekit.node.admin.platform.operation.Call;

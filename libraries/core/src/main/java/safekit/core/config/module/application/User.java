@@ -1,10 +1,10 @@
 package safekit.core.config.module.application;
 
-import java.util.stream.Collectors;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.core.config.Word;
 import safekit.core.config.xml.Child;

@@ -1,6 +1,5 @@
 package safekit.node.admin.config.archive;
 
-import safekit.core.config.module.application.ApplicationKind.Hook;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import safekit.core.config.Finding;
 import safekit.core.config.Parsed;
 import safekit.core.config.init.TemplateDeclaration;
 import safekit.core.config.init.TemplateParameter;
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import safekit.core.config.xml.XmlBytes;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.platform.module.SetupScript;

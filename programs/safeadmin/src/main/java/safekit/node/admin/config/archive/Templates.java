@@ -51,10 +51,17 @@ public record Templates(Home home) {
                     category,
                     declared.isImplicit() ? description(xml) : declared.description(),
                     declared.isImplicit() ? null : declared.title(),
- template.imports());
+                    template.imports());
         } catch (CommandFailed | IOException e) {
             return new TemplateList.Template(
-                    name.toString(), null, isBackup(file), e.getMessage(), category, null, null, false);
+                    name.toString(),
+                    null,
+                    isBackup(file),
+                    e.getMessage(),
+                    category,
+                    null,
+                    null,
+                    false);
         }
     }
 

@@ -28,6 +28,7 @@ import safekit.api.control.ChangePlan;
 import safekit.api.control.Interruption;
 import safekit.core.config.IpAddress;
 import safekit.core.config.init.MacroChange;
+import safekit.core.config.init.OwnScripts;
 import safekit.core.config.init.TemplateFiles;
 import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TypedAnswers;
@@ -185,9 +186,17 @@ public final class ChangeHandlers {
             return ChangePlan.unchanged(call.module());
         }
         requireDurability(update, call);
+        if (OwnScripts.applyTo(wanted.origin(), next)) {
+            new ChangeReview(context, call).requireReadyForStubs();
+        }
         boolean isLive = avoidsRestart || (!undo && isLiveRepair(module, next.template(), choices));
         String summary =
                 undo ? "The last update is undone." : summary(wanted, active(call), isLive);
+        if (!update.ownScripts().isEmpty()) {
+            summary +=
+                    "\nThese files keep your edits or source such a file, so upgrades of SafeKit do not repair them: "
+                            + String.join(", ", update.ownScripts());
+        }
         if (call.has(Common.DRY_RUN)) {
             // Only here: the lines may hold secrets, and every role sees the result of a job.
             String details = summary + "\n" + String.join("\n", update.lines());

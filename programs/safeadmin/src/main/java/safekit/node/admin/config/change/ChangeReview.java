@@ -233,6 +233,16 @@ public record ChangeReview(DaemonContext context, Call call) {
         return planner;
     }
 
+    /** An import must be completed by the scripts that have begun it. */
+    void requireReadyForStubs() throws IOException, CommandFailed {
+        String importing = new NodeControl(context, call).situation().importing();
+        if (importing != null) {
+            throw new CommandFailed(
+                            Code.CONFLICT, "the import on " + importing + " is not complete")
+                    .advise("first run %s", "safekit module start -m " + call.module());
+        }
+    }
+
     private void requireNoOtherChange(ModuleHome module) throws IOException, CommandFailed {
         new ModuleDelivery(context).requireUnedited(module);
         List<Difference> differences = context.nodes().differences(module.name());

@@ -7,6 +7,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
@@ -14,6 +15,7 @@ import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ChangeOperations;
 import safekit.api.control.ChangePlan;
+import safekit.core.config.init.OwnScripts;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
@@ -46,16 +48,19 @@ record ModuleRepairs(DaemonContext context, TemplateOrigins origins, ChangeHandl
     }
 
     /**
-     * Edited scripts get a restart with a rollback, unless a security fault cannot wait for one.
+     * Edits that are merged get a restart with a rollback, unless a security fault cannot wait for
+     * one. The move to stubs merges none.
      */
     private Repair update(Problem notice, Call call) throws IOException, CommandFailed {
         String name = notice.module();
         boolean unsafe = notice.code() == ProblemCode.UNSAFE_SCRIPT;
         String command = notice.remedies().getFirst().command();
+        ModuleHome module = context.modules().home(name);
+        TemplateOrigins.Update due = origins.of(module).orElseThrow();
+        boolean getsStubs = OwnScripts.applyTo(due.origin(), due.latest());
         String obstacle =
                 command.contains(" --")
-                                || (!unsafe
-                                        && origins.hasEditedScripts(context.modules().home(name)))
+                                || (!unsafe && !getsStubs && origins.hasEditedScripts(module))
                         ? "you have edited its files"
                         : obstacle(name, call);
         if (!obstacle.isEmpty()) {
@@ -69,9 +74,22 @@ record ModuleRepairs(DaemonContext context, TemplateOrigins origins, ChangeHandl
                                     obstacle),
                     "run: " + command);
         }
+        Set<String> own =
+                TemplateUpdate.staying(
+                                module.active(),
+                                due.origin(),
+                                due.latest(),
+                                TemplateUpdate.Choices.NONE)
+                        .scripts();
         return new Repair(
-                "%s: update to the current %s, without a restart"
-                        .formatted(name, notice.subject().item()),
+                "%s: update to the current %s, without a restart%s"
+                        .formatted(
+                                name,
+                                notice.subject().item(),
+                                own.isEmpty()
+                                        ? ""
+                                        : "; because of your edits, it keeps "
+                                                + String.join(", ", own)),
                 repairing -> {
                     if (!plan(name, repairing).stops().isEmpty()) {
                         throw new CommandFailed(Code.CONFLICT, "it needs a restart")

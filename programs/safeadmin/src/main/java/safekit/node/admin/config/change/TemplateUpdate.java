@@ -13,9 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
+import safekit.core.config.init.OwnScripts;
 import safekit.core.config.init.TemplateFiles;
 import safekit.core.config.init.UnsafeScripts;
 import safekit.core.config.module.FilledTemplate;
+import safekit.linux.file.FileTree;
 
 /**
  * What {@code module update} changes in a module's files. An update and its undo are both a
@@ -23,10 +25,14 @@ import safekit.core.config.module.FilledTemplate;
  *
  * @param before the files that change; an empty text stands for a missing file
  * @param lines the differences, for the plan
+ * @param ownScripts the scripts that stay, although the template now has stubs
  */
-record TemplateUpdate(TemplateFiles before, TemplateFiles after, List<String> lines) {
+record TemplateUpdate(
+        TemplateFiles before, TemplateFiles after, List<String> lines, Set<String> ownScripts) {
     /** The files in which the administrator has chosen the module's version, or the update's. */
     record Choices(List<String> keep, List<String> replace) {
+        static final Choices NONE = new Choices(List.of(), List.of());
+
         /** As options of the command, each after a space. */
         String options() {
             return Stream.concat(
@@ -43,12 +49,16 @@ record TemplateUpdate(TemplateFiles before, TemplateFiles after, List<String> li
         Set<String> paths = paths(base, next);
         check(choices, paths);
         paths.removeAll(choices.keep());
+        OwnScripts staying = staying(module, base, next, choices);
+        paths.removeAll(staying.scripts());
+        paths.removeAll(staying.needed());
         TemplateFiles own = TemplateOrigins.read(module, paths);
         var update =
                 new TemplateUpdate(
                         new TemplateFiles(next.template(), Map.of()),
                         new TemplateFiles(next.template(), Map.of()),
-                        List.of());
+                        List.of(),
+                        staying.scripts());
         var conflicts = new TreeMap<String, List<String>>();
         for (String path : paths) {
             String mine = own.text(path);
@@ -75,6 +85,23 @@ record TemplateUpdate(TemplateFiles before, TemplateFiles after, List<String> li
             throw conflict(conflicts);
         }
         return update;
+    }
+
+    static OwnScripts staying(Path module, TemplateFiles base, TemplateFiles next, Choices choices)
+            throws IOException {
+        if (!OwnScripts.applyTo(base, next)) {
+            return OwnScripts.NONE;
+        }
+        List<String> scripts =
+                FileTree.files(module.resolve("bin")).stream()
+                        .map(each -> module.relativize(each).toString())
+                        .toList();
+        return OwnScripts.of(
+                base,
+                next,
+                TemplateOrigins.read(module, scripts),
+                choices.keep(),
+                choices.replace());
     }
 
     /** The choices with which an update has no conflict, and leaves no unsafe script. */
@@ -155,7 +182,7 @@ record TemplateUpdate(TemplateFiles before, TemplateFiles after, List<String> li
                             ? List.of(path + (old.isEmpty() ? " is added." : " is removed."))
                             : merge.diff(path, old, text));
         }
-        return new TemplateUpdate(before.with(path, old), after.with(path, text), all);
+        return new TemplateUpdate(before.with(path, old), after.with(path, text), all, ownScripts);
     }
 
     /** The console reads the paths from the cause. */

@@ -1,6 +1,5 @@
 package safekit.node.admin.config.local;
 
-import safekit.core.config.module.application.ApplicationKind.Hook;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -20,6 +19,7 @@ import safekit.core.config.module.address.AddressConfig;
 import safekit.core.config.module.address.InterfaceConfig;
 import safekit.core.config.module.address.LocalAddress;
 import safekit.core.config.module.address.VirtualIp;
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.risk.ConfigChange;
 import safekit.core.config.risk.Risks;

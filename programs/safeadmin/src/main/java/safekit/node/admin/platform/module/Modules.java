@@ -1,7 +1,5 @@
 package safekit.node.admin.platform.module;
 
-import safekit.node.script.Scripts;
-import safekit.core.config.module.application.ApplicationKind.Hook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,11 +14,13 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.config.Spelling;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.application.ApplicationKind.Hook;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
 import safekit.node.errd.ModuleServices;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
+import safekit.node.script.Scripts;
 import safekit.node.setup.ActiveConfig;
 
 /**

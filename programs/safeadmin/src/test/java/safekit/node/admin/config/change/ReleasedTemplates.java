@@ -29,6 +29,11 @@ final class ReleasedTemplates {
         return all;
     }
 
+    /** The last versions of server.safe and docker.safe whose modules had no stubs. */
+    static List<TemplateFiles> withFullScripts() throws IOException {
+        return read("programs/safeadmin/src/test/resources/templates-of-87c1e46d.gz");
+    }
+
     /** The versions of one template, newest first. */
     static List<TemplateFiles> named(String name) throws IOException {
         return all().stream().filter(each -> nameOf(each).equals(name)).toList();
@@ -46,8 +51,13 @@ final class ReleasedTemplates {
 
     /** A published template's own files, and the shared scripts of the servers. */
     static TemplateFiles current(String name) throws IOException {
+        return layers("application", "unit", name);
+    }
+
+    /** The last layer names the template. */
+    static TemplateFiles layers(String... layers) throws IOException {
         var files = new TreeMap<String, String>();
-        for (String layer : List.of("application", "unit", name)) {
+        for (String layer : layers) {
             Path directory = ROOT.resolve("templates").resolve(layer);
             for (Path file : FileTree.files(directory)) {
                 files.put(
@@ -55,7 +65,7 @@ final class ReleasedTemplates {
                         Files.readString(file, StandardCharsets.ISO_8859_1));
             }
         }
-        return new TemplateFiles("published/" + name + ".safe", files);
+        return new TemplateFiles("published/" + layers[layers.length - 1] + ".safe", files);
     }
 
     static void install(TemplateFiles files, Path module) throws IOException {
