@@ -27,7 +27,7 @@ checkout = rm -rf target/before && git clone -q . target/before && git -C target
 LONG_LAB := mvn -B -pl tests/lab test -Pacceptance -Dlab.java.options= -Dtest.compiler.level=4
 
 .PHONY: help prepare-demo prepare-test prepare-packages part check formatted lint lint-workflows format dist tree \
-    test-classes packages old-packages release screenshot site demo bench charts long-unit long-lab fuzz endurance \
+    test-classes packages old-packages release sbom screenshot site demo bench charts long-unit long-lab fuzz endurance \
     days classes sim clean
 
 help:
@@ -104,6 +104,10 @@ packages: prepare-packages
 release:
 	packaging/prepare repositories </dev/null
 	packaging/release "$$KEY" "$$PREVIOUS"
+
+sbom: packages
+	packaging/prepare sbom
+	packaging/sbom target/packages/*.deb target/safekit.cdx.json
 
 # For the prerequisites in tests/suites.ini.
 test-classes:

@@ -20,11 +20,11 @@ jobs:
     permissions:
       contents: read
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2 # packaging/prepare takes MkDocs from conda-forge.
+      - uses: mamba-org/setup-micromamba@v3 # packaging/prepare takes MkDocs from conda-forge.
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
@@ -34,7 +34,7 @@ jobs:
           KEY_PASSPHRASE: ${{ secrets.KEY_PASSPHRASE }}
           MAINTAINER: ${{ vars.MAINTAINER }}
           PREVIOUS: ${{ vars.PREVIOUS }}
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: target/release
 
@@ -47,4 +47,4 @@ jobs:
       pages: write
       id-token: write
     steps:
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5
