@@ -21,7 +21,7 @@ const HELP: Record<Tab, string> = {
   overview: 'console#a-module-in-detail',
   logs: 'messages',
   application: 'repair#the-applications-log',
-  services: 'web-application',
+  services: 'any-service#work-with-single-services',
   resources: 'checkers',
   replication: 'replication',
   information: 'cluster',
