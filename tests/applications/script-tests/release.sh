@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2016
+# shellcheck shell=bash disable=SC2016,SC2154
 test_an_edited_file_keeps_all_settings() {
     use_template mosquitto DIRECTORY=/var/lib/mosquitto PORT=1883 SERVICES=mosquitto ACCOUNT=mqtt PASSWORD=secret
     cp /etc/mosquitto/mosquitto.conf /run/original
@@ -68,4 +68,22 @@ test_unpacking_an_image_can_be_killed_after_each_command() {
         unpacks
     done
     [ $step -gt 10 ] || fail "it was killed only $step times"
+}
+
+test_a_released_server_has_its_scripts_without_safekit() {
+    mount -t tmpfs -o mode=755 tmpfs /opt
+    mkdir -p /run/systemd/system "$SAFE/private/libexec"
+    cp -RL "$templates/libexec/server" "$SAFE/private/libexec"
+    cp -R "$templates"/server/{bin,conf} /run/module
+    cp -R "$SAFEBIN" "$SAFE/private"
+    SAFEBIN=$SAFE/private/bin
+    stand_in private/bin/xpathGet <<<'echo lo'
+    stand_in systemctl <<<'case $* in *MainPID*) echo 0 ;; esac'
+    cd "$SAFEUSERBIN" || return
+    DIRECTORY=/srv/image RELEASE_VARIABLES='SAFE SAFEMODULE SAFEUSERBIN DIRECTORY VIRTUAL_IP' "$SAFEBIN/release" apply run
+    rm -r "$SAFE/private" /run/module
+    cd /
+    refuses 'The server of test is not running' env -i PATH="$PATH" /opt/test-standalone/bin/shell true
+    refuses 'usage: network' env -i PATH="$PATH" /opt/test-standalone/bin/network
+    prints '^RELEASED_INTERFACE="lo"$' grep INTERFACE /opt/test-standalone/environment
 }
