@@ -52,6 +52,7 @@ module safekit.core {
     exports safekit.core.ha.release;
     exports safekit.core.ha.script;
     exports safekit.core.ha.site;
+    exports safekit.core.imports;
     exports safekit.core.protocol.bytes;
     exports safekit.core.protocol.link;
     exports safekit.core.protocol.local;
