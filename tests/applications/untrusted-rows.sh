@@ -188,14 +188,7 @@ row_docker() {
     printf '%s\t%s\n' /srv/home/current /srv/home/project >$DIRECTORY/import/links
     stand_in dockerd <<<'echo Docker version 26.1.5'
     stand_in systemctl <<<'case $* in *LoadState*) printf "Id=docker.service\nLoadState=loaded\n" ;; *ActiveState*) echo active ;; esac'
-    stand_in docker <<<'case $* in
-        info*) echo /var/lib/docker ;;
-        "ps --all"*) echo 0123 ;;
-        *.Mounts*)
-            printf "rw\tweb\t%s\n" /srv/home/project/data /srv/home/settings
-            printf "compose\tweb\t/srv/home/project\tcompose.yaml\n"
-            ;;
-        esac'
+    stand_in docker <<<'case $* in "ps --all"*) echo 0123 ;; esac'
     works=('./setup check' './start_prim WAIT ALONE' ./monitor './stop_prim PRIM SECOND swap')
 }
 

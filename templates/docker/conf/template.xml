@@ -1,4 +1,4 @@
-<template title="Docker engine"
+<template title="Docker engine" import="docker"
           description="Protects this node's Docker engine as it is: images, volumes, networks, bind mounts and Compose projects.">
   <parameter name="VIRTUAL_IP"/>
   <parameter name="DIRECTORY" label="Empty directory for the image that will hold the engine's data"/>

@@ -1,4 +1,4 @@
-<template title="Whole server"
+<template title="Whole server" import="server"
           description="Copies a running Linux server and runs it as a system container, with everything that is installed on it. The other node needs none of its applications.">
   <parameter name="FROM" label="Server to copy over SSH, as HOST or USER@HOST (none: this node)" use="optional"/>
   <parameter name="VIRTUAL_IP" label="Virtual IP address (unused, or that of the server copied over SSH)"/>

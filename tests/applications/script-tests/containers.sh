@@ -66,18 +66,3 @@ test_compose() { # with Podman's implementation of Docker's API
     ./start_prim
     await test -e /srv/app/web/secret
 }
-
-test_docker_leaves_the_settings_of_a_node_where_they_are() {
-    local row mode path expected
-    cd "$templates/libexec/docker" || return
-    export DIRECTORY=/srv/image
-    mkdir -p /etc/{netplan,network,sysconfig,wireguard,systemd/network,ssl/shop,consul.d} /var/{log,backups}/shop
-    touch /etc/netplan/01.yaml /etc/network/interfaces /etc/default/shop
-    for row in ro:/etc/netplan:node rw:/etc/netplan:shared ro:/etc/netplan/01.yaml:node ro:/etc/network/interfaces:node \
-        ro:/etc/systemd/network:node ro:/etc/sysconfig:shared rw:/etc/wireguard:shared rw:/etc/localtime:node ro:/etc/ssl:shared \
-        ro:/etc/ssl/certs:node ro:/etc/ssl/shop:directory ro:/etc/consul.d:directory ro:/etc/default/shop:file \
-        rw:/var/log/shop:directory rw:/var/backups/shop:directory; do
-        IFS=: read -r mode path expected <<<"$row"
-        prints "^$expected\$" sh -c '. ./engine && . ./survey && classify "$0" "$1" && echo "$kind"' "$mode" "$path"
-    done
-}

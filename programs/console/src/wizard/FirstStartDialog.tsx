@@ -79,7 +79,7 @@ export function FirstStartDialog({ module, onClose }: { module: string; onClose:
           variant="warning"
           isInline
           component="p"
-          title={t('firstStart.handover', { node: importing })}
+          title={t('firstStart.cutover', { node: importing })}
         />
       )}
       {!isFirstStart && (

@@ -173,6 +173,8 @@ class MechanismsTest {
                         "MountCalls",
                         // It calls chmod(2) only on /proc/self/fd/N.
                         "AttributeCalls",
+                        // It unmounts a path of root alone, in a private mount namespace.
+                        "OpenImage",
                         // It checks which file losetup has opened.
                         "StoreVolume");
     }

@@ -27,6 +27,7 @@ public final class Catalog {
         add(UpgradeOperations.SUBJECT);
         add(CleanupOperations.SUBJECT);
         add(InitOperations.SUBJECT);
+        add(ImportOperations.SUBJECT);
         add(ModuleOperations.SUBJECT);
         add(ChangeOperations.SUBJECT);
         add(ServiceOperations.SUBJECT);

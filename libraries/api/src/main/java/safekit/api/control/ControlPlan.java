@@ -45,8 +45,8 @@ public record ControlPlan(List<String> nodes, List<String> unreachable, boolean 
             this(module, mode, conditions, unreachable, null);
         }
 
-        /** The node whose import the next start hands over. Null if another one has newer data. */
-        public @Nullable String handingOver() {
+        /** The node whose import the next start cuts over. Null if another one has newer data. */
+        public @Nullable String cuttingOver() {
             return importing != null
                             && where(ControlPlan::serves).isEmpty()
                             && where(each -> each.copy() == Copy.GOOD).stream()
@@ -162,13 +162,13 @@ public record ControlPlan(List<String> nodes, List<String> unreachable, boolean 
     public static ControlPlan startFrom(String source, Situation known) throws CommandFailed {
         known.require(source);
         requireNoImportElsewhere(source, known);
-        if (known.handingOver() != null) {
-            requireHandover(source, known);
+        if (known.cuttingOver() != null) {
+            requireCutover(source, known);
         }
         if (known.isNew() && !known.missing().isEmpty()) {
             throw unknownPrimary(known, 0);
         }
-        if (!known.isNew() && !source.equals(known.newest()) && known.handingOver() == null) {
+        if (!known.isNew() && !source.equals(known.newest()) && known.cuttingOver() == null) {
             throw new CommandFailed(
                             Problem.Code.CONFLICT,
                             "--source is only for the first start, and %s has run before"
@@ -185,7 +185,7 @@ public record ControlPlan(List<String> nodes, List<String> unreachable, boolean 
     /** Fails if another node has a pending import, whose copy this primary would replace. */
     public static void requireNoImportElsewhere(String primary, Situation known)
             throws CommandFailed {
-        String importing = known.handingOver();
+        String importing = known.cuttingOver();
         if (importing != null && !importing.equals(primary)) {
             throw new CommandFailed(
                             Problem.Code.CONFLICT,
@@ -197,12 +197,12 @@ public record ControlPlan(List<String> nodes, List<String> unreachable, boolean 
     }
 
     /**
-     * Fails unless the node can become primary after the handover of its import, which stops the
+     * Fails unless the node can become primary after the cutover of its import, which stops the
      * source and overwrites the data.
      */
-    public static void requireHandover(String node, Situation known) throws CommandFailed {
+    public static void requireCutover(String node, Situation known) throws CommandFailed {
         String start = "safekit module start -m " + known.module();
-        String refusal = "the source of %s cannot be handed over".formatted(known.module());
+        String refusal = "the cutover of %s cannot begin".formatted(known.module());
         if (!known.missing().isEmpty()) {
             throw new CommandFailed(Problem.Code.UNREACHABLE, refusal)
                     .because(String.join(", ", known.missing()) + " is unreachable")

@@ -62,7 +62,7 @@ class ControlPlanTest {
             throws CommandFailed {
         for (Copy copy : List.of(Copy.NEW, Copy.GOOD, Copy.SAME)) {
             var known = importingOnA(mirror(stopped(copy), stopped(Copy.NEW)));
-            assertThat(known.handingOver()).isEqualTo("a");
+            assertThat(known.cuttingOver()).isEqualTo("a");
             assertThat(ControlPlan.startFrom("a", known).nodes()).containsExactly("a", "b");
             assertThatThrownBy(() -> ControlPlan.startFrom("b", known))
                     .hasMessageContaining("a has the imported data");
@@ -70,15 +70,15 @@ class ControlPlanTest {
     }
 
     @Test
-    void no_handover_overwrites_data_while_the_other_node_may_have_been_primary() {
+    void no_cutover_overwrites_data_while_the_other_node_may_have_been_primary() {
         for (Condition other : List.of(stopped(Copy.GOOD), ready(ModuleState.ALONE))) {
             var known = importingOnA(mirror(stopped(Copy.NEW), other));
-            assertThat(known.handingOver()).isNull();
-            assertThatThrownBy(() -> ControlPlan.requireHandover("a", known))
+            assertThat(known.cuttingOver()).isNull();
+            assertThatThrownBy(() -> ControlPlan.requireCutover("a", known))
                     .hasMessageContaining("b has been primary");
         }
         var alone = importingOnA(situation(Mode.MIRROR, List.of("b"), stopped(Copy.NEW)));
-        assertThatThrownBy(() -> ControlPlan.requireHandover("a", alone))
+        assertThatThrownBy(() -> ControlPlan.requireCutover("a", alone))
                 .hasMessageContaining("b is unreachable");
     }
 

@@ -65,7 +65,7 @@ public record ModuleHome(Home home, String name) {
         return userVar().resolve("rfs.open");
     }
 
-    /** The template's script {@code import} keeps this file until the source is retired. */
+    /** This file exists from the first copy of an import until its application starts. */
     public Path pendingImport() {
         return userVar().resolve("import/pending");
     }

@@ -72,7 +72,6 @@ final class Features {
                         boots,
                         local,
                         records,
-                        imports::handOver,
                         new ResyncHandlers(context, records)::outdate));
         daemon.add(new DataFeature(context, board, records));
         var config = daemon.add(new ConfigFeature(context, board, daemon.pairs, daemon::publish));

@@ -255,13 +255,13 @@ class InitTest {
         }
     }
 
-    /** Cancels the second node's job, and then the handover with the command that was shown. */
-    private static void cancelHandover(Node node1, Node node2) {
+    /** Cancels the second node's job, and then the cutover with the command that was shown. */
+    private static void cancelCutover(Node node1, Node node2) {
         node1.sh("echo hanging >hang-handover").orThrow();
         String start = node2.safe() + "/safekit module start -m app";
         node2.host().launch(node2.host().disk().resolve("start.out"), "sh", "-c", start);
         Await.until(
-                "the handover runs",
+                "the cutover runs",
                 PATIENCE,
                 () -> node2.sh("grep -qx hanging start.out").succeeded());
         String job = "$(safekit job list | awk '/module start/ && /running/ { print $1 }')";
@@ -285,7 +285,7 @@ class InitTest {
     }
 
     @Test
-    void keep_does_not_hand_a_pending_import_over() {
+    void keep_does_not_cut_a_pending_import_over() {
         try (Servers servers = Servers.installed(2, "app", (_, _) -> {}, "default")) {
             Node node1 = withImportingTemplate(servers);
             paste(node1, importing(servers, "init") + "--yes").orThrow();
@@ -296,7 +296,7 @@ class InitTest {
     }
 
     @Test
-    void an_interrupted_import_is_handed_over_by_the_next_start() {
+    void an_interrupted_import_is_cut_over_by_the_next_start() {
         try (Servers servers = Servers.installed(2, "app", (_, _) -> {}, "default")) {
             Node node1 = withImportingTemplate(servers);
             Node node2 = servers.nodes().getLast();
@@ -332,7 +332,7 @@ class InitTest {
 
             node1.sh("rm fail-handover; echo new >source/file").orThrow();
             node2.sh("ip address delete " + address).orThrow();
-            cancelHandover(node1, node2);
+            cancelCutover(node1, node2);
             assertThat(paste(node2, start).orThrow().out()).contains("handover of app");
             node2.becomes("SECOND Ready").swap().becomes("PRIM Ready");
             assertThat(node2.sh("cat images/app/file").out()).isEqualTo("new\n");

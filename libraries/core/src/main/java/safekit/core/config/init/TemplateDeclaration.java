@@ -3,6 +3,7 @@ package safekit.core.config.init;
 import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import safekit.core.config.Findings;
 import safekit.core.config.Parsed;
 import safekit.core.config.module.FilledTemplate;
@@ -11,10 +12,23 @@ import safekit.core.config.xml.ElementReader;
 import safekit.core.config.xml.XmlElement;
 import safekit.core.config.xml.XmlReader;
 
-/** What a template says about itself in conf/template.xml (docs/manual/templates.md). */
+/**
+ * What a template says about itself in conf/template.xml (docs/manual/templates.md).
+ *
+ * @param importKind which of its own imports SafeKit runs for it, if any
+ */
 public record TemplateDeclaration(
-        String title, String description, List<TemplateParameter> parameters) {
+        String title,
+        String description,
+        @Nullable ImportKind importKind,
+        List<TemplateParameter> parameters) {
     public static final String FILE = "conf/template.xml";
+
+    /** The sources that SafeKit imports without a script. */
+    public enum ImportKind {
+        SERVER,
+        DOCKER
+    }
 
     /** The file's name is only for messages. */
     public static Parsed<TemplateDeclaration> read(String file, String text) {
@@ -28,6 +42,7 @@ public record TemplateDeclaration(
                 new TemplateDeclaration(
                         reader.required("title"),
                         reader.text("description", "").replaceAll("\\s+", " "),
+                        importKind(reader),
                         reader.children("parameter").stream()
                                 .map(each -> TemplateParameter.read(each, findings))
                                 .toList());
@@ -35,11 +50,22 @@ public record TemplateDeclaration(
         return new Parsed<>(declaration, findings.inReadingOrder());
     }
 
+    private static @Nullable ImportKind importKind(ElementReader reader) {
+        String word = reader.text("import", "");
+        reader.expect("import", word.matches("(server|docker)?"), "server or docker");
+        return switch (word) {
+            case "server" -> ImportKind.SERVER;
+            case "docker" -> ImportKind.DOCKER;
+            default -> null;
+        };
+    }
+
     /** Without that file, the parameters are the standard macros that userconfig.xml has. */
     public static TemplateDeclaration implicit(String userconfig) {
         return new TemplateDeclaration(
                 "",
                 "",
+                null,
                 Stream.of(
                                 TemplateParameter.VIRTUAL_IP,
                                 TemplateParameter.DIRECTORY,

@@ -79,7 +79,7 @@ public final class TemplateValues {
         return all;
     }
 
-    /** Whether the source of an import has this address now, and gives it up in the handover. */
+    /** Whether the source of an import has this address now, and gives it up in the cutover. */
     public boolean adopts(IpAddress address) {
         return TypedAnswers.services(discovered.getOrDefault("ADOPTED_ADDRESSES", "")).stream()
                 .anyMatch(each -> address.equals(IpAddress.parse(each)));

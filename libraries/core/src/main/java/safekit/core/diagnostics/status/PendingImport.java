@@ -6,9 +6,9 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.status.StatusEvaluator.ModuleVerdict;
 
-/** Reports an import whose source has not been handed over. Only its node can become primary. */
+/** Reports an import that is waiting for its cutover. Only its node can become primary. */
 public final class PendingImport {
-    /** Their advice would start a node without the handover. */
+    /** Their advice would start a node without the cutover. */
     private static final Set<ProblemCode> REPLACED =
             Set.of(
                     ProblemCode.FIRST_PRIMARY_NEEDED,

@@ -2,29 +2,11 @@ package safekit.core.replication.coverage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import safekit.core.config.Fixtures;
 
 class NodePathsTest {
-    @Test
-    void the_scripts_have_the_same_list() {
-        Fixtures.golden(
-                Path.of(
-                        System.getProperty("repository.root"),
-                        "templates/libexec/docker/node-paths"),
-                """
-                # shellcheck shell=sh disable=SC2034 # survey uses the variables
-                # What belongs to a node. NodePathsTest generates this file from the class NodePaths.
-                own_paths='%s'
-                shared_paths='%s'
-                """
-                        .formatted(NodePaths.OWN, NodePaths.SHARED));
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -37,7 +37,7 @@ public record AllNodesHandlers(DaemonContext context) {
         String source =
                 call.has(ControlOperations.SOURCE)
                         ? call.get(ControlOperations.SOURCE)
-                        : known.handingOver();
+                        : known.cuttingOver();
         if (source != null && known.isReplicated()) {
             startFrom(source, known, nodes, call);
             return;
@@ -55,7 +55,7 @@ public record AllNodesHandlers(DaemonContext context) {
 
     public static void checkDiscard(Call call, ControlPlan.Situation known) throws CommandFailed {
         if (call.has(ControlOperations.DISCARD_OTHER)
-                && known.handingOver() == null
+                && known.cuttingOver() == null
                 && !(call.has(ControlOperations.SOURCE) && known.isReplicated())) {
             throw CommandFailed.invalid(
                     "--discard is only for the first start of a mirror, with --source");
@@ -95,7 +95,7 @@ public record AllNodesHandlers(DaemonContext context) {
         }
         run.onEach(node -> {
             Condition before = known.of(node);
-            if (node.equals(source) && (known.isNew() || known.handingOver() != null)) {
+            if (node.equals(source) && (known.isNew() || known.cuttingOver() != null)) {
                 nodes.run(node, ControlOperations.PRIM.arguments(), "is starting as primary");
             } else if (before.copy() == Condition.Copy.NEW
                     && (before.is(ModuleState.STOP) || waiting.contains(node))) {

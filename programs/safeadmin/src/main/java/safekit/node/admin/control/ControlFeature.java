@@ -13,8 +13,6 @@ import safekit.node.problem.ProblemBoard;
 /**
  * Starts, stops and switches over modules.
  *
- * @param beforePrim runs in an accepted {@code prim}, {@code primforce} or {@code keep}, before the
- *     module process gets it
  * @param markOutdated gives up the data of the stopped module on the node that {@code keep} has not
  *     chosen
  */
@@ -24,7 +22,6 @@ public record ControlFeature(
         BootStarts boots,
         LocalModules local,
         Records records,
-        Handler.Action beforePrim,
         Handler.Action markOutdated)
         implements Feature {
     @Override
@@ -32,7 +29,7 @@ public record ControlFeature(
         handlers.addPrecondition(new ExpectedState(context));
         handlers.addPrecondition(new PrimAcceptance(context, local));
         new AllNodesHandlers(context).register(handlers);
-        new StartHandlers(context, boots, records, beforePrim).register(handlers);
+        new StartHandlers(context, boots, records).register(handlers);
         new KeepHandlers(context, local, records, markOutdated, new TimedTasks())
                 .register(handlers);
         new StopHandlers(context, boots, records).register(handlers);

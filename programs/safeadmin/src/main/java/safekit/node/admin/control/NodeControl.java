@@ -191,7 +191,7 @@ public record NodeControl(DaemonContext context, Call call) {
     private static CommandFailed primContinues(String node) {
         return new CommandFailed(
                         Code.CANCELLED,
-                        "its start as primary continues, including the handover of an import")
+                        "its start as primary continues, including the cutover of an import")
                 .because("only the job on the calling node was cancelled")
                 .advise(
                         "find the job prim with %s, and cancel it there too",

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.ZoneId;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.ImportOperations;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
@@ -13,7 +14,6 @@ import safekit.core.ha.mirror.ModuleCommand;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.DateArgument;
-import safekit.node.admin.platform.operation.Handler;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.proxy.Records;
 import safekit.node.admin.platform.supervision.BootStarts;
@@ -22,8 +22,7 @@ import safekit.node.admin.platform.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 
 /** Starts and restarts modules, and switches them over. */
-record StartHandlers(
-        DaemonContext context, BootStarts boots, Records records, Handler.Action beforePrim) {
+record StartHandlers(DaemonContext context, BootStarts boots, Records records) {
     void register(Handlers handlers) {
         handlers.addAction(ControlOperations.START, call -> start(Command.start, call));
         handlers.addAction(ControlOperations.PRIM, this::prim);
@@ -50,7 +49,7 @@ record StartHandlers(
         context.handlers().runGuards(ControlOperations.PRIMFORCE, call);
         context.stops().awaitEnd(module.name(), Command.keep.name(), call);
         if (!context.states().of(module.name()).state().serves()) {
-            beforePrim.run(call);
+            cutOverImport(true, call);
         }
         var transition = new Transition(context, records, call);
         if (context.runs(module.name())) {
@@ -62,6 +61,12 @@ record StartHandlers(
                     call);
         }
         transition.follow(now -> now.isReady() && now.state().serves(), call);
+    }
+
+    /** If the module has a pending import, this is where its source stops. */
+    private void cutOverImport(boolean isForced, Call call) throws IOException, CommandFailed {
+        var cutover = ImportOperations.CUTOVER.forModule(call.module());
+        var _ = context.handlers().invoke(cutover.with(ImportOperations.FORCED, isForced), call);
     }
 
     private void second(Call call) throws IOException, CommandFailed {
@@ -102,7 +107,7 @@ record StartHandlers(
         }
         context.stops().awaitEnd(name, command.name(), call);
         if (command == Command.prim || command == Command.primforce) {
-            beforePrim.run(call);
+            cutOverImport(command == Command.primforce, call);
         }
         new Transition(context, records, call).expectStart();
         if (!context.runs(name)) {

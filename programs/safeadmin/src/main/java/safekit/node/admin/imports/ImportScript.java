@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.config.module.ModuleConfig;
@@ -24,11 +25,14 @@ import safekit.node.local.Reporter;
 import safekit.node.script.OrphanedScript;
 import safekit.node.script.Scripts;
 
-/** One run of a module's script {@code import}. It has no time limit, and each line is a step. */
-final class ImportScript {
-    static final String NAME = "import";
+/**
+ * The import of a template with its own script {@code import} (docs/manual/templates.md). An action
+ * has no time limit, and each line of its output is a step. Not thread-safe.
+ */
+final class ImportScript implements ModuleImport {
+    private static final String NAME = "import";
 
-    /** An interrupted handover needs this time to start the source again. */
+    /** An interrupted cutover needs this time to start the source again. */
     private static final Duration GRACE = Duration.ofMinutes(1);
 
     private static final Duration POLL = Duration.ofMillis(50);
@@ -36,18 +40,57 @@ final class ImportScript {
 
     private final ModuleHome module;
     private final ModuleConfig config;
-    private final Reporter reporter;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private String lastLine = "";
 
-    ImportScript(ModuleHome module, ModuleConfig config, Reporter reporter) {
+    ImportScript(ModuleHome module, ModuleConfig config) {
         this.module = module;
         this.config = config;
-        this.reporter = reporter;
+    }
+
+    @Override
+    public void copy(@Nullable String adoptedAddress, Reporter reporter)
+            throws IOException, CommandFailed {
+        if (adoptedAddress != null) {
+            new ImportFile(module).writeAddressOfScript(adoptedAddress);
+        }
+        try {
+            run("copy", reporter, reporter::isCancelled);
+        } catch (IOException | CommandFailed failed) {
+            try {
+                run("discard", reporter, () -> false);
+            } catch (IOException | CommandFailed left) {
+                reporter.warn("Warning: the partial copy may remain: " + left.getMessage());
+            }
+            throw failed;
+        }
+    }
+
+    @Override
+    public void cutOver(Reporter reporter) throws IOException, CommandFailed {
+        run("handover", reporter, reporter::isCancelled);
+    }
+
+    @Override
+    public @Nullable String adoptedAddress() throws IOException {
+        return new ImportFile(module).addressOfScript();
+    }
+
+    @Override
+    public boolean isRetired() {
+        return false;
+    }
+
+    /** The module's {@code start_prim} must fail unless the cutover has completed. */
+    @Override
+    public boolean allowsForcedStart() {
+        return true;
     }
 
     /** First ends the script that a killed safeadmin has left running. */
-    void run(String action, BooleanSupplier cancelled) throws IOException, CommandFailed {
+    private void run(String action, Reporter reporter, BooleanSupplier cancelled)
+            throws IOException, CommandFailed {
+        lastLine = "";
         var orphan = new OrphanedScript(module.userVar().resolve("import.pid"));
         orphan.end();
         Path output = module.userVar().resolve("import-" + action + ".log");
@@ -66,32 +109,31 @@ final class ImportScript {
         try (InputStream written = Files.newInputStream(output)) {
             RunningScript running = ScriptRunner.start(script, orphan::note, end::complete);
             while (!end.isDone()) {
-                report(written.readAllBytes());
+                report(written.readAllBytes(), reporter);
                 if (cancelled.getAsBoolean()) {
                     running.kill();
                 }
                 Poll.pause(POLL);
             }
             orphan.forget();
-            report(written.readAllBytes());
-            endLine();
+            report(written.readAllBytes(), reporter);
+            endLine(reporter);
         }
         requireSuccess(action, end.join());
     }
 
-    private void report(byte[] bytes) {
+    private void report(byte[] bytes, Reporter reporter) {
         for (byte each : bytes) {
             if (each == '\n' || each == '\r') {
-                endLine();
+                endLine(reporter);
             } else {
                 line.write(each);
             }
         }
     }
 
-    /** The source has chosen the file names in these lines. */
-    private void endLine() {
-        String text = line.toString(StandardCharsets.UTF_8).replaceAll("[\\p{Cc}&&[^\\t]]", "?");
+    private void endLine(Reporter reporter) {
+        String text = NodeTools.printable(line.toString(StandardCharsets.UTF_8));
         line.reset();
         if (!text.isBlank()) {
             lastLine = text.strip();

@@ -344,7 +344,7 @@ public record InitAnswers(
         return new VirtualIp(resolve(typed.address()).toString(), typed.interfaceName());
     }
 
-    /** Whether the source of an import has the virtual IP address until its handover. */
+    /** Whether the source of an import has the virtual IP address until its cutover. */
     boolean adoptsAddress() throws CommandFailed {
         return given.containsKey("ip") && template.values().adopts(virtualAddress());
     }

@@ -144,7 +144,7 @@ final class InitPlan {
         }
     }
 
-    private void planImport() throws IOException {
+    private void planImport() {
         try {
             lines.addAll(answers.template().plan());
         } catch (CommandFailed refused) {

@@ -95,7 +95,15 @@ public record ModuleCreation(
                         || !all.containsKey("directory")
                         || all.containsKey(MonitoringQuestions.PORTS)
                         || all.containsKey(InitAnswers.PREPARE);
-        var questions = TemplateQuestions.discover(context, template, all, learns, language);
+        var questions =
+                TemplateQuestions.discover(
+                        context,
+                        imports.planner(),
+                        template,
+                        all,
+                        learns,
+                        continuesDialog(call),
+                        language);
         var answers =
                 new InitAnswers(
                         context.client(),
@@ -106,6 +114,16 @@ public record ModuleCreation(
                         context.members().unreachable().keySet());
         new UnusedOptions(answers).refuseServices();
         return answers;
+    }
+
+    /** The console's first request names no module. */
+    private static boolean continuesDialog(Call call) {
+        if (!call.operation().equals(InitOperations.INIT)) {
+            return call.has(InitOperations.MODULE);
+        }
+        return !call.text(InitOperations.ASKED).isEmpty()
+                || call.has(InitOperations.DIALOG)
+                || call.has(InitOperations.CREATED);
     }
 
     private static List<String> settings(Call call) throws CommandFailed {
@@ -294,10 +312,8 @@ public record ModuleCreation(
                             });
             delivered = true;
             if (answers.template().imports()) {
-                if (answers.adoptsAddress()) {
-                    imports.adopt(module, answers.virtualAddress());
-                }
-                imports.copy(module, call);
+                imports.copy(
+                        module, answers.adoptsAddress() ? answers.virtualAddress() : null, call);
             }
             errors = checkHealth(module, call);
             if (reversible) {

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem.Code;
 import safekit.api.init.Question;
+import safekit.core.config.init.TemplateDeclaration.ImportKind;
 import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.init.TemplateValues;
 import safekit.core.config.init.TypedAnswers;
@@ -18,6 +18,7 @@ import safekit.core.config.module.FilledTemplate;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Text;
 import safekit.node.admin.config.archive.Template;
+import safekit.node.admin.imports.ImportPlanner;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.ChangeRecord;
 import safekit.node.admin.platform.module.ModuleContexts;
@@ -38,6 +39,7 @@ import safekit.node.local.Reporter;
  */
 public record TemplateQuestions(
         Home home,
+        ImportPlanner planner,
         Template source,
         TemplateValues values,
         LearnedServices learned,
@@ -48,12 +50,15 @@ public record TemplateQuestions(
      * Looks for an existing installation that fits the answers so far.
      *
      * @param learns whether a generic template gets its defaults from the given services
+     * @param continuesDialog whether an earlier request has surveyed the source of an import
      */
     static TemplateQuestions discover(
             DaemonContext context,
+            ImportPlanner planner,
             Template template,
             Map<String, String> given,
             boolean learns,
+            boolean continuesDialog,
             Language language)
             throws IOException, CommandFailed {
         Home home = context.home();
@@ -61,6 +66,7 @@ public record TemplateQuestions(
         String module = Modules.isName(name) ? name : "";
         var typed = new TemplateValues(template.declaration(), template.userconfig(), given, "");
         LearnedServices learned = LearnedServices.NOTHING;
+        ImportKind kind = template.declaration().importKind();
         String found;
         if (learns && isGeneric(template)) {
             learned =
@@ -70,13 +76,15 @@ public record TemplateQuestions(
                             TypedAnswers.services(typed.value(TemplateParameter.SERVICES)),
                             typed.value(TemplateParameter.VIRTUAL_IP).contains(":"));
             found = TemplateParameter.DIRECTORY + "=" + learned.directories().answer();
+        } else if (kind != null) {
+            found = planner.discover(kind, withModule(typed.answered(), module), continuesDialog);
         } else {
             found = template.run(home, SetupScript.DISCOVER, withModule(typed.answered(), module));
         }
         var values =
                 new TemplateValues(template.declaration(), template.userconfig(), given, found);
         return new TemplateQuestions(
-                home, template, values, learned, language, module, template.imports());
+                home, planner, template, values, learned, language, module, template.imports());
     }
 
     private static Map<String, String> withModule(Map<String, String> environment, String module) {
@@ -188,20 +196,9 @@ public record TemplateQuestions(
         return environment;
     }
 
-    /** What the import will do; empty if the template has none. Fails with its objections. */
-    List<String> plan() throws IOException, CommandFailed {
-        try {
-            return imports
-                    ? printable(source.run(home, SetupScript.PLAN, creationEnvironment()))
-                    : List.of();
-        } catch (CommandFailed refused) {
-            throw new CommandFailed(Code.CONFLICT, "the source cannot be imported")
-                    .because(String.join("\n", printable(refused.problem().cause())));
-        }
-    }
-
-    private static List<String> printable(String output) {
-        return output.lines().map(each -> each.replaceAll("[\\p{Cc}&&[^\\t]]", "?")).toList();
+    /** What the template's import will do. Fails with its objections. */
+    List<String> plan() throws CommandFailed {
+        return planner.plan(source, creationEnvironment());
     }
 
     /** Prepares the application's data and settings on this node. */

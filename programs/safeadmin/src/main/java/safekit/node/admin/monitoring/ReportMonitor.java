@@ -26,6 +26,7 @@ import safekit.core.diagnostics.status.ReportProblems;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.mount.MountTable;
+import safekit.node.admin.imports.EngineReport;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
@@ -107,6 +108,7 @@ final class ReportMonitor implements ProblemBoard.Source {
     /** One module, from the end of its start on this node until its next transition. */
     private final class Watch {
         private final ModuleHome module;
+        private final EngineReport engine;
         private volatile WorkloadState latest = new WorkloadState(true, null, List.of());
         private volatile List<Problem> problems = List.of();
         private volatile Deadline due = Deadline.after(Duration.ZERO);
@@ -118,6 +120,7 @@ final class ReportMonitor implements ProblemBoard.Source {
 
         Watch(ModuleHome module) {
             this.module = module;
+            engine = new EngineReport(module);
         }
 
         /** Rethrows an unexpected failure of the last run, so that the board reports it. */
@@ -155,12 +158,9 @@ final class ReportMonitor implements ProblemBoard.Source {
                     tolerated = Deadline.after(GRACE);
                 }
                 images = images(config);
-                report =
-                        ApplicationReport.parse(
-                                QueryScript.run(
-                                        module,
-                                        Scripts.environment(module, config.user()),
-                                        SCRIPT));
+                String output =
+                        QueryScript.run(module, Scripts.environment(module, config.user()), SCRIPT);
+                report = ApplicationReport.parse(output + engine.lines(config));
                 tolerated = Deadline.after(GRACE);
                 if (!report.stops()) {
                     String node = context.cluster().required().ownNode();

@@ -6,11 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.config.Finding;
 import safekit.core.config.Parsed;
 import safekit.core.config.init.TemplateDeclaration;
+import safekit.core.config.init.TemplateDeclaration.ImportKind;
 import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.module.application.ApplicationKind.Hook;
 import safekit.core.config.xml.XmlBytes;
@@ -18,6 +20,7 @@ import safekit.linux.file.FileTree;
 import safekit.node.admin.platform.module.SetupScript;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
+import safekit.node.script.Scripts;
 
 /** A {@code .safe} file from which {@code init} creates a module. */
 public record Template(Path archive, String userconfig, TemplateDeclaration declaration) {
@@ -58,7 +61,24 @@ public record Template(Path archive, String userconfig, TemplateDeclaration decl
     public boolean imports() throws IOException, CommandFailed {
         return !declaration.isImplicit()
                 && TemplateDeclaration.kindOf(userconfig).calls(Hook.IMPORT)
-                && ModuleArchive.file(archive, Path.of("bin/import")) != null;
+                && (declaration.importKind() != null
+                        || ModuleArchive.file(archive, Path.of("bin/import")) != null);
+    }
+
+    /** Whether the files of an installed module name one of SafeKit's imports, or have a script. */
+    public static boolean importsIn(Path module) throws IOException {
+        return Scripts.find(module.resolve("bin"), Hook.IMPORT.script()) != null
+                || importKindIn(module) != null;
+    }
+
+    /** The import of SafeKit's own that those files name. A damaged declaration names none. */
+    public static @Nullable ImportKind importKindIn(Path module) throws IOException {
+        Path file = module.resolve(TemplateDeclaration.FILE);
+        String xml =
+                Files.exists(file) ? XmlBytes.decode("", Files.readAllBytes(file)).value() : null;
+        TemplateDeclaration declared =
+                xml == null ? null : TemplateDeclaration.read("", xml).value();
+        return declared == null ? null : declared.importKind();
     }
 
     /** Runs its {@link SetupScript} from a temporary copy, and returns the output. */

@@ -27,6 +27,7 @@ import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Text;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.net.AddressProbe;
+import safekit.node.admin.config.archive.Template;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.module.ModuleContexts;
 import safekit.node.cluster.OwnNode;
@@ -99,11 +100,11 @@ public final class ChangeTrial {
         return findings;
     }
 
-    /** Its source may still have the address. That is checked by init, and before the handover. */
+    /** Its source may still have the address. That is checked by init, and before the cutover. */
     private boolean isNewImport() throws IOException {
-        Path bin = context.home().module(module).current().resolve("bin");
-        return !context.modules().isConfigured(module)
-                && Scripts.find(bin, change.next().kind(), Hook.IMPORT) != null;
+        return change.next().kind().calls(Hook.IMPORT)
+                && !context.modules().isConfigured(module)
+                && Template.importsIn(context.home().module(module).current());
     }
 
     /** Those of the selected virtual IP addresses that a machine has now. */
