@@ -184,7 +184,7 @@ public record Import(
         if (task != Task.COMMIT && setting.place() == Place.REMOTE) {
             rest.add(POWER_OFF);
             if (!setting.obeys(ImportRule.PENDING_UNTIL_STARTED)) {
-                rest.add(FORGET);
+                rest.addAll(List.of(MARK_IMAGE, FORGET));
             }
         }
         if (task == Task.COMMIT) {

@@ -23,7 +23,7 @@ class ImportSimulationTest {
         "PENDING_UNTIL_STARTED, SERVER_OVER_SSH, 1, outage",
         "EXISTING_IMAGE_IS_KEPT, LOCAL_SERVER_AND_EARLIER_IMAGE, 1, lost data",
         "COMMIT_IS_LATE, LOCAL_SERVER_AND_BROKEN_MODULE, 0, outage",
-        "COMMIT_IS_EARLY, DOCKER_WITH_BIND_MOUNTS, 1, outage",
+        "COMMIT_IS_EARLY, DOCKER_WITH_BIND_MOUNTS, 0, outage",
         "CUTOVER_IS_RECORDED, SERVER_OVER_SSH, 1, outage",
         "CHANGED_FILES_ARE_COPIED, LOCAL_SERVER, 0, lost data",
         "POWER_FAILURE_VOIDS_THE_COPY, DOCKER_WITH_VOLUMES, 2, lost data"
@@ -34,5 +34,10 @@ class ImportSimulationTest {
                 .get()
                 .asString()
                 .startsWith(violation);
+        if (faults > 0) {
+            // Without its rule, the import must still work until that many faults occur.
+            assertThat(ImportSimulation.search(scenario, faults - 1, Set.of(removed), violation))
+                    .isEmpty();
+        }
     }
 }
