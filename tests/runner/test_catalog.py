@@ -132,6 +132,11 @@ class CatalogTest(unittest.TestCase):
                 program, name, *options = shlex.split(command.strip("`"))
                 self.assertEqual(program, "tests/run")
                 for suite in by_names(catalog, [name]):
+                    if suite.kind in ("applications", "guests"):
+                        script = Path(suite.command.split()[0]).read_text()
+                        for section in suite.filter.split():
+                            self.assertIn(f"{section}() {{", script)
+                        continue
                     tests = lab_tests(suite) if suite.kind == "lab" else unit_tests(suite)
                     self.assertTrue(tests, f"{suite.name} has no such test.")
                     for key in re.findall(r"-D([\w.]+)=", " ".join(options)):
