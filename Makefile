@@ -42,7 +42,7 @@ help:
 	@echo "make check     format check, lint and quick unit tests: before each commit"
 	@echo "make part      the unit tests of a part or package: PART=core PACKAGE=mirror"
 	@echo "make test      the quick tests"
-	@echo "make routine   unit, lab, console and some host suites; ARGS=--dry-run lists them"
+	@echo "make routine   unit tests, and the other suites in turn, for about two hours"
 	@echo "make test-all  every suite, for hours; ARGS=--resume continues it"
 	@echo "tests/run      any suite, area or single test: see tests/run --help"
 	@echo

@@ -26,7 +26,6 @@ suites.test-month = systemd/healthcheck systemd/month
 suites.test-ansible = $(call only,ansible,$(ARGS))
 suites.test-templates = $(call only,scripts/templates,$(TEMPLATES))
 suites.test-applications = $(if $(TEMPLATES),$(call only,applications/run-servers,$(TEMPLATES)),'applications/run-*' guests/nfs-12)
-suites.test-release = $(if $(ARGS),$(call only,applications/release-servers,$(ARGS)),'applications/release-*')
 suites.test-isolated-drill = $(call only,applications/isolated-drill,$(ARGS))
 $(foreach name,changes crashes learned-services mails package-upgrades repair unreplicated, \
     $(eval suites.test-$(name) = applications/$(name)))

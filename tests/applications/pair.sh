@@ -4,7 +4,8 @@
 #   NAME_write N    a client stores the number, and succeeds if that was acknowledged
 #   NAME_read       a client prints the stored numbers
 #   NAME_pid        optional: prints a process of the application on $primary, if none has a replicated file open
-#   NAME_check, NAME_drill, NAME_faults    optional: further checks, another drill, further failures
+#   NAME_check, NAME_drill, NAME_faults    optional: further checks, another drill, further failures.
+#                   The module is released afterwards, so NAME_faults repairs what it breaks
 . tests/harness/containers.sh
 for file in tests/applications/scenarios/*.sh; do
     # shellcheck source=/dev/null
@@ -54,7 +55,9 @@ put_both() { tee "$work/node1$1" >"$work/node2$1" && chmod "${2:-644}" "$work"/n
 # mosquitto_sub can survive SIGTERM if its server is lost in the middle of a request.
 client() { outside timeout --kill-after=5 20 chroot "$image" env LANG=C.UTF-8 "$@"; }
 optional() { if declare -F "$1_$2" >/dev/null; then "$1_$2"; fi; }
+before_init() { :; } # release.sh replaces it.
 init() { # module, options. The hosts' other files may stay behind.
+    before_init
     logged "$1.init" on node1 safekit init -m "$@" --yes || return
     if grep -q 'and stay behind' "$work/$1.init"; then declare_local "$1"; fi
 }

@@ -1,6 +1,5 @@
 # shellcheck shell=bash disable=SC2154,SC2016 # pair.sh sets the variables, and hosts expand their own
-# The steps of tests/applications/release.
-refuses() { :; } # tests/applications/run tries the wrong answers.
+# The release at the end of tests/applications/run, and the steps of tests/applications/release.
 release() { on node1 safekit module release -m "$@"; }
 
 # ---- /etc
@@ -14,11 +13,10 @@ etc() {
     ) | grep -vE '/(safe(admin|webserver)\.service|[0-9]*safekit(\.conf)?) ' | sort
 }
 # What a scenario prepares before init belongs to the state before SafeKit.
-init() {
+before_init() {
     etc >"$work/etc.prepared"
     comm -23 "$work"/etc.{unprepared,prepared} | comm -23 "$work/etc.before" - |
         sort -u - <(comm -13 "$work"/etc.{unprepared,prepared}) -o "$work/etc.before"
-    logged "$1.init" on node1 safekit init -m "$@" --yes
 }
 is_listed() { # host, path
     local plan path=$2 unit
@@ -56,6 +54,7 @@ check_etc() {
 # ---- the clients of a single server. NAME_alone replaces NAME_read, which uses the virtual IP address.
 
 postgresql_alone() { on node2 runuser -u postgres -- psql -XqAtc 'table numbers' shop; }
+browser_alone() { postgresql_alone; }
 mariadb_alone() { on node2 mariadb -BNe 'select n from numbers' my_shop; }
 redis_alone() { ! client redis-cli -h 10.1.0.2 ping && on node2 redis-cli -e lrange numbers 0 -1; }
 mosquitto_alone() { on node2 mosquitto_sub -t 'numbers/#' -W 2; }
@@ -104,7 +103,8 @@ release_all() { # scenarios
     local name
     for name; do
         step "releasing $name"
-        is_farm "$name" || switch_over "$name"
+        paired "$name"
+        is_farm "$name" || [ "$primary" = node2 ] || switch_over "$name"
         verify "$name"
         logged "$name.release" release "$name" <<<yes
         sed '/^Type yes/,$d' "$work/$name.release" | tee "$work/$name.plan"

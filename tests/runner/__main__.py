@@ -19,7 +19,7 @@ from .results import RESULTS, Result
 LAST_SELECTION = RESULTS / "selection"
 LAST_ROUTINE = RESULTS / "routine"
 NAMES = """A NAME is one of:
-  routine     all unit, lab and console suites, and the others in turn or when they are affected
+  routine     all unit suites, a quarter of lab and stories, and an eighth of the others, in turn
   a set       {sets}
   a kind      {kinds}
   an area     {areas}
@@ -42,6 +42,8 @@ def parse_arguments(catalog: Catalog) -> argparse.Namespace:
     add("--changed", nargs="?", const="HEAD", metavar="COMMIT",
         help="add the suites that the changes since COMMIT (default: HEAD) affect")
     add("--failed", action="store_true", help="add the last failures, with their -D options")
+    add("--debian", type=int, choices=(12, 13),
+        help="of the suites that exist for both Debian releases, run only those for this one")
     add("--shard", type=parse_shard, metavar="I/N", help="run only one of N similar shards")
     add("--resume", action="store_true",
         help="do not repeat suites that have passed; alone, it continues the last run")
@@ -84,14 +86,8 @@ def changed_paths(commit: str) -> list[str]:
 def select_routine(catalog: Catalog, history: History, resume: bool) -> list[str]:
     if resume and LAST_ROUTINE.exists():  # Its results have changed whose turn it is.
         return LAST_ROUTINE.read_text().splitlines()
-    base = routine.base_commit(catalog, history) or "HEAD"
-    try:
-        paths = changed_paths(base)
-    except Refusal:  # The commit may be one of another clone.
-        base = "HEAD"
-        paths = changed_paths(base) if os.path.exists(".git") else []
-    chosen = routine.select(catalog, history, paths)
-    report.routine(chosen, base)
+    chosen = routine.select(catalog, history)
+    report.routine(chosen)
     return [suite.selector for suite in chosen.suites]
 
 
@@ -118,6 +114,8 @@ def select(catalog: Catalog, history: History, arguments: argparse.Namespace) ->
     if arguments.changed is not None:
         affected = selection.by_changes(catalog, changed_paths(arguments.changed))
         suites = selection.merged(suites + affected)
+    if arguments.debian:
+        suites = selection.on_debian(suites, arguments.debian)
     return selection.shard(suites, *arguments.shard) if arguments.shard else suites
 
 

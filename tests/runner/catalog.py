@@ -43,6 +43,11 @@ class Suite:
         return self.name.partition("/")[2]
 
     @property
+    def name_without_release(self) -> str:
+        """A number at the end of a name is the Debian release of the suite's hosts."""
+        return re.sub(r"-\d+$", "", self.name)
+
+    @property
     def selector(self) -> str:
         return f"{self.name}#{self.filter}" if self.filter else self.name
 

@@ -39,16 +39,13 @@ def listing(suites: list[Suite], history: History, slots: int, seconds: float) -
     print(f"Only estimated (~), ignoring filters: {len(suites) - timed}, and the prerequisites")
 
 
-def routine(chosen: Routine, base: str) -> None:
+def routine(chosen: Routine) -> None:
     print(f"Routine run: {len(chosen.fixed)} fixed suites, and these:")
     for reason, suites in (
         ("Waited longest", chosen.longest_waiting),
         ("Did not pass last time", chosen.not_passed),
-        (f"Affected by the changes since {base}", chosen.affected),
     ):
         print(f"  {reason}:", " ".join(suite.name for suite in suites) or "none")
-    if count := len(chosen.affected_but_left_out):
-        print(f"Affected suites that wait for their turn: {count}. To add them: --changed={base}")
 
 
 def started(suite: Suite, log: Path) -> None:

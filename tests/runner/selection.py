@@ -76,6 +76,13 @@ def by_changes(catalog: Catalog, paths: Iterable[str]) -> list[Suite]:
     return sorted(relevance, key=lambda suite: suite.cost / relevance[suite])
 
 
+def on_debian(suites: list[Suite], release: int) -> list[Suite]:
+    """Leaves out the other variants of each suite that has one for this Debian release."""
+    names = {suite.name for suite in suites}
+    preferred = {suite: f"{suite.name_without_release}-{release}" for suite in suites}
+    return [suite for suite, name in preferred.items() if name == suite.name or name not in names]
+
+
 def shard(suites: list[Suite], number: int, count: int) -> list[Suite]:
     """One of `count` disjoint shards of similar cost, counted from 1."""
     shards: list[list[Suite]] = [[] for _ in range(count)]

@@ -37,12 +37,16 @@ def unit_tests(suite: Suite) -> set[str]:
     return {each for file in files for each in methods(file) if fnmatchcase(each, pattern or "*")}
 
 
+def tests_of(suite: Suite) -> set[str]:
+    if suite.kind == "lab":
+        return lab_tests(suite)
+    # A script's sections are unknown here, so one name stands for those that a filter leaves out.
+    is_whole_script = suite.kind != "unit" and not suite.filter
+    return {suite.name, f"{suite.name}#others"} if is_whole_script else {suite.name}
+
+
 def selected_tests(selectors: list[str]) -> set[str]:
-    return {
-        test
-        for suite in by_names(catalog, selectors)
-        for test in (lab_tests(suite) if suite.kind == "lab" else [suite.name])
-    }
+    return {test for suite in by_names(catalog, selectors) for test in tests_of(suite)}
 
 
 class CatalogTest(unittest.TestCase):

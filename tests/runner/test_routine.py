@@ -1,64 +1,74 @@
 """Routine runs with the real catalog."""
 import itertools
 import random
+import statistics
 import unittest
+from collections.abc import Sequence
+from pathlib import Path
 
 from . import routine
-from .catalog import CATALOG, Catalog, Suite
-from .history import Run
+from .catalog import CATALOG, SLOTS_PER_CPU, Catalog, Suite
+from .history import History, Run
+from .scheduling import predict
 from .selection import by_names
-from .test_history import empty_history
 
 catalog = Catalog(CATALOG.read_text())
-fixed = by_names(catalog, ["unit", "lab", "stories"])
-hosts = [suite for suite in catalog.suites if suite not in fixed]
-SHARED_CODE = ["tests/harness/checks.sh"]
 
 
-def cost(suites: list[Suite]) -> int:
-    return sum(suite.cost for suite in suites)
+def topics(*runs: list[Suite]) -> set[str]:
+    return {suite.name_without_release for run in runs for suite in run}
+
+
+class MemoryHistory(History):
+    """Saves writing thousands of files."""
+
+    def __init__(self) -> None:
+        super().__init__(Path("/nonexistent"))
+
+    def add(self, suite: Suite, run: Run) -> None:
+        self.runs(suite).append(run)
 
 
 class RoutineTest(unittest.TestCase):
     def setUp(self) -> None:
-        self.history = empty_history(self)
+        self.history = MemoryHistory()
         self.clock = itertools.count(1)
 
-    def record(self, suites: list[Suite], status: str = "passed", commit: str = "") -> None:
-        for suite in suites:
-            self.history.add(suite, Run(next(self.clock), status, commit))
+    def record(self, suite: Suite, status: str = "passed") -> None:
+        self.history.add(suite, Run(next(self.clock), status))
 
-    def test_any_four_runs_have_every_suite_whatever_changes_or_fails(self) -> None:
+    def rotate(self, count: int, statuses: Sequence[str] = ("passed",)) -> list[list[Suite]]:
         draw = random.Random(1)
-        runs: list[list[Suite]] = []
-        for _ in range(12):
-            paths = draw.choice([[], SHARED_CODE, ["tests/vms/run"], ["ansible/README.md"]])
-            runs.append(routine.select(catalog, self.history, paths).suites)
-            self.assertLessEqual({*fixed}, {*runs[-1]})
-            for suite in draw.sample(hosts, len(hosts)):
-                if suite in runs[-1]:
-                    self.record([suite], draw.choice(["passed"] * 8 + ["failed", "skipped"]))
-            if len(runs) >= 4:
-                self.assertEqual({*sum(runs[-4:], [])}, {*catalog.suites})
+        runs = []
+        for _ in range(count):
+            runs.append(routine.select(catalog, self.history).suites)
+            for suite in draw.sample(runs[-1], len(runs[-1])):
+                self.record(suite, draw.choice(statuses))
+        return runs
 
-    def test_without_a_change_it_has_no_more_than_the_quarter_needs(self) -> None:
-        chosen = routine.select(catalog, self.history, []).suites[len(fixed):]
-        self.assertTrue(cost(chosen[:-1]) < cost(hosts) / 4 <= cost(chosen))
+    def test_any_eight_runs_have_every_suite_whatever_fails(self) -> None:
+        runs = self.rotate(20, ["passed"] * 8 + ["failed", "skipped"])
+        for count, names in ((1, ["unit"]), (4, ["lab", "stories"]), (8, ["all"])):
+            expected = topics(by_names(catalog, names))
+            for end in range(count, len(runs) + 1):
+                self.assertEqual(expected - topics(*runs[end - count:end]), set())
 
-    def test_a_changed_or_failed_suite_runs_out_of_turn(self) -> None:
-        changed, failed = by_names(catalog, ["systemd/healthcheck", "packages/rpm"])
-        self.record([changed])
-        self.record([failed], "failed")
-        chosen = routine.select(catalog, self.history, ["tests/systemd/healthcheck"])
-        self.assertEqual((chosen.affected[0], chosen.not_passed), (changed, [failed]))
+    def test_the_debian_releases_alternate(self) -> None:
+        runs = self.rotate(16)
+        self.assertEqual({*sum(runs, [])}, {*catalog.suites})
+        faults = [[s.name for s in run if s.name.startswith("guests/faults")] for run in runs]
+        self.assertEqual([*filter(None, faults)][:2], [["guests/faults-12"], ["guests/faults-13"]])
 
-    def test_shared_code_adds_only_a_share_and_the_rest_is_known(self) -> None:
-        chosen = routine.select(catalog, self.history, SHARED_CODE)
-        self.assertTrue(0 < cost(chosen.affected) <= cost(hosts) / 8)
-        self.assertCountEqual(chosen.suites + chosen.affected_but_left_out, catalog.suites)
+    def test_a_failed_suite_runs_out_of_turn(self) -> None:
+        passed, failed = by_names(catalog, ["systemd/healthcheck", "packages/rpm"])
+        self.record(passed)
+        self.record(failed, "failed")
+        chosen = routine.select(catalog, self.history)
+        self.assertEqual(chosen.not_passed, [failed])
+        self.assertNotIn(passed, chosen.suites)
 
-    def test_changes_count_from_the_last_run_of_the_whole_fixed_set(self) -> None:
-        self.assertEqual(routine.base_commit(catalog, self.history), "")
-        self.record(fixed, commit="aaaa-dirty")
-        self.record(by_names(catalog, ["quick-unit"]), commit="bbbb")
-        self.assertEqual(routine.base_commit(catalog, self.history), "aaaa")
+    def test_the_predicted_time_on_two_cores_stays_near_two_hours(self) -> None:
+        """Without a history it counts the estimates, which are high for unit and lab suites."""
+        no_runs = MemoryHistory()
+        seconds = [predict(catalog, run, 2 * SLOTS_PER_CPU, no_runs) for run in self.rotate(8)]
+        self.assertLess(statistics.mean(seconds) / 60, 145, "Remove a duplicate proof.")

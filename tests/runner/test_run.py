@@ -33,6 +33,7 @@ one = one/*
 two = two/* tests/*
 [sets]
 routine-fixed = passes
+routine-frequent =
 [not suites]
 """
 

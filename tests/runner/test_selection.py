@@ -2,7 +2,7 @@
 import unittest
 
 from .catalog import CATALOG, LAB_TESTS, Catalog, Refusal
-from .selection import by_changes, by_names, estimate, fitting, shard
+from .selection import by_changes, by_names, estimate, fitting, on_debian, shard
 
 catalog = Catalog(CATALOG.read_text())
 
@@ -51,6 +51,14 @@ class SelectionTest(unittest.TestCase):
         self.assertCountEqual(sum(shards, []), catalog.suites)
         costs = [sum(suite.cost for suite in each) for each in shards]
         self.assertLess(max(costs), 1.2 * min(costs))
+
+    def test_a_debian_release_replaces_only_suites_that_exist_for_both(self) -> None:
+        suites = by_names(catalog, ["guests/faults-*", "guests/nfs-12", "systemd/month"])
+        for release in (12, 13):
+            self.assertEqual(
+                [suite.name for suite in on_debian(suites, release)],
+                [f"guests/faults-{release}", "guests/nfs-12", "systemd/month"],
+            )
 
     def test_a_time_limit_is_used_and_kept(self) -> None:
         seconds = estimate(catalog, fitting(catalog, catalog.suites, 4, 600), 4)

@@ -32,7 +32,27 @@ meets_recovery_target() { # module, expected value, query
     expect "${@:2}"
     await says '"recoverySeconds": ?[1-9]' on "$secondary" safekit status -m "$1" -o json
 }
+missing_processes() { on "$primary" journalctl -b -o cat SAFEKIT_MODULE=postgresql | grep -c 'Process postgres not running' || true; }
+is_missed_again() { [ "$(missing_processes)" -gt "$1" ]; } # former count
+only_a_crash_is_noticed() {
+    local count
+    step "postgresql: a restart is no crash, and a crash is noticed while the next poll is an hour away"
+    paired postgresql
+    await says '\bup\b' on "$primary" safekit errd list -m postgresql
+    edit postgresql 's/polltimer="10s"/polltimer="3600s" restart_grace="3600s"/'
+    logged checker.log on "$primary" safekit checker off -m postgresql
+    count=$(missing_processes)
+    on "$primary" systemctl reload postgresql@15-main
+    on "$primary" systemctl restart postgresql@15-main
+    verify postgresql
+    if is_missed_again "$count"; then fail "a restart was taken for a crash"; fi
+    on "$primary" systemctl kill --kill-who=main --signal=KILL postgresql@15-main
+    await is_missed_again "$count"
+    verify postgresql
+    logged checker.log on "$primary" safekit checker on -m postgresql
+}
 postgresql_faults() {
+    only_a_crash_is_noticed
     meets_recovery_target postgresql 100MB pg postgresql 'show max_wal_size'
     expect 'checkpoint starting: immediate force wait' on "$secondary" cat /var/log/postgresql/postgresql-15-main.log
 }
@@ -44,6 +64,20 @@ newpostgresql_init() {
 }
 newpostgresql_write() { pg newpostgresql "$insert ($1)"; }
 newpostgresql_read() { pg newpostgresql 'table numbers'; }
+newpostgresql_faults() {
+    local move=(safekit module set-macro -m newpostgresql --set DIRECTORY=/srv/new/moved --yes)
+    step "newpostgresql: the stopped module follows its data to another directory"
+    paired newpostgresql
+    if on "$primary" "${move[@]}"; then fail "the module has moved to a directory without data"; fi
+    logged stop.log on node1 safekit module stop -m newpostgresql
+    on "$primary" cp -a /srv/new/pg /srv/new/moved
+    logged move.log on "$primary" "${move[@]}"
+    logged keep.log on "$primary" safekit keep "$primary" -m newpostgresql --yes
+    logged start.log on "$secondary" safekit start -m newpostgresql
+    paired newpostgresql
+    on "$secondary" test -s /srv/new/moved/PG_VERSION
+    verify newpostgresql
+}
 
 open_console() {
     logged web.log on node1 safekit webservercfg -passwd "$password"
@@ -56,6 +90,7 @@ open_console() {
 browser_init() {
     both systemctl enable --now postgresql
     open_console
+    before_init
     PASSWORD=$password CONNECTION_FILE=$work/browser.init logged browser.log outside packaging/npm-run catalog
 }
 browser_write() { pg browser "$insert ($1)"; }
@@ -78,6 +113,12 @@ newmariadb_init() {
 }
 newmariadb_write() { maria newmariadb "$insert ($1)"; }
 newmariadb_read() { maria newmariadb 'select n from numbers'; }
+# Each check adds a row that MyISAM does not sync, and finds those of the earlier checks.
+newmariadb_check() {
+    echo row >>"$work/myisam"
+    expect "^$(wc -l <"$work/myisam") $" maria newmariadb \
+        'create table if not exists unsynced (n int) engine MyISAM; insert into unsynced values (1); select count(*) from unsynced'
+}
 newmariadb_drill() { run_drill newmariadb --port 3307; }
 
 redis() { REDISCLI_AUTH=$password client redis-cli -e -h 10.1.0.106 "$@"; }

@@ -76,6 +76,9 @@ overlay_is_reported() {
     logged virsh.log on "$primary" virsh snapshot-create-as tiny --disk-only --no-metadata --diskspec vda,file=$overlay
     await 300 is_found "$primary" kvm $overlay
     await says "qemu.* has data in ${overlay%/*} on $primary" on node1 safekit status -m kvm
+    logged virsh.log on "$primary" virsh blockcommit tiny vda --active --pivot
+    on "$primary" rm $overlay
+    verify kvm
 }
 kvm_faults() {
     local boots round command
@@ -104,5 +107,6 @@ kvm_faults() {
     edit kvm 's/value="save"/value="stop"/'
     switch_over kvm && verify kvm
     expect 'Power down' tail -n 3 "$work/$secondary/var/log/guest.log"
+    edit kvm '/macro.*NORMAL_STOP/s/"stop"/"save"/'
     overlay_is_reported
 }

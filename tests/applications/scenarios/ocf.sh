@@ -41,7 +41,8 @@ both_stop() { reaches "$primary" ocf STOP && reaches "$secondary" ocf STOP; }
 takeovers() { on "$secondary" journalctl -b -o cat 'SAFEKIT_STATE=ALONE Ready' SAFEKIT_MODULE=ocf | wc -l; }
 
 ocf_faults() {
-    local fault before
+    local fault before file=$work/node1/opt/safekit/modules/ocf/conf/userconfig.xml
+    cp "$file" "$work/ocf.xml"
     logged stop.log on node1 safekit module stop -m ocf
     edit ocf 's/"symlink, .*faulty"/"test:faulty"/; /<var name="OCF_.*_.*" value/d
         s/<failover>/<failover period="1s" handle_time="1s">/; s/boot="on"/& maxloop="100"/'
@@ -97,4 +98,10 @@ ocf_faults() {
         on "$primary" rm /run/faulty.stuck
         start_again
     done
+
+    step "all agents are configured again"
+    logged stop.log on node1 safekit module stop -m ocf
+    cp "$work/ocf.xml" "$file"
+    logged edit.log on node1 safekit -H '*' -E ocf
+    start_again
 }

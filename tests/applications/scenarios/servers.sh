@@ -27,7 +27,8 @@ samba_init() {
     init samba samba.safe --ip 10.1.0.110 --set SIZE=200M --set ACCOUNT=clerk --password "$password"
 }
 samba_pid() { on "$primary" pgrep -ox smbd; }
-samba_write() { smb smbclient -c "put - n$1" <<<"$1"; }
+# Samba does not sync the rename with which an office program saves a document.
+samba_write() { smb smbclient -c "put - draft$1; rename draft$1 n$1" <<<"$1"; }
 samba_read() { smb smbclient -E -c "$(sed 's/.*/get n& -;/' "$work/samba.expected" | xargs)" 2>/dev/null; }
 # The ACL contains the owner's SID, and so that of the server.
 samba_check() {
@@ -86,6 +87,7 @@ container_faults() {
     verify container
     logged rmi.log on "$secondary" podman rmi localhost/numbers:1
     expect "$secondary does not have the image" on node1 safekit healthcheck -m container
+    on "$primary" podman save localhost/numbers:1 | logged image.log on "$secondary" podman load
 }
 
 compose_init() {

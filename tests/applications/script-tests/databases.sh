@@ -59,6 +59,14 @@ new_postgresql() { # directory of its programs
     runuser -u postgres -- "$1/initdb" -N /srv/pg >/dev/null
 }
 
+test_databases_do_not_start_without_their_data() {
+    mkdir /srv/empty
+    use_template mariadb DIRECTORY=/srv/empty DATABASE_USER=mysql PORT=3306 SOCKET=/run/mysqld/mysqld.sock
+    refuses 'there is no database in /srv/empty' ./start_prim
+    use_template postgresql DATABASE_USER=postgres PORT=5432
+    refuses 'there is no database in /srv/empty' ./start_prim
+}
+
 test_postgresql_leaves_the_server_of_another_root_alone() {
     local programs=(/usr/lib/postgresql/*/bin) other
     new_postgresql "${programs[-1]}"

@@ -3,8 +3,12 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import safekit.lab.host.Await;
@@ -15,13 +19,13 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /**
- * The losses of {@link ArbiterPostgresTest} on two nodes and a bucket that is 100 ms away, and
- * partitions while that bucket misbehaves.
+ * Two losses on two nodes and a bucket that is 100 ms away, and partitions while that bucket
+ * misbehaves. The simulator plays the other losses with a bucket.
  */
 @EnabledIf(
         value = "safekit.lab.product.BucketServer#isInstalled",
         disabledReason = "MinIO is not installed: packaging/prepare bucket")
-class BucketPostgresTest extends ArbiterPostgresTest {
+class BucketPostgresTest extends WithPostgresAndArbiter {
     private BucketServer store;
 
     @Override
@@ -42,11 +46,6 @@ class BucketPostgresTest extends ArbiterPostgresTest {
     }
 
     @Override
-    void bootArbiter() {
-        store.restart();
-    }
-
-    @Override
     void wipeArbiter() {
         store.deleteLocks();
     }
@@ -60,6 +59,16 @@ class BucketPostgresTest extends ArbiterPostgresTest {
         }
         store.setFaults("100ms");
         return super.protectedPair();
+    }
+
+    @Test
+    @EnabledIfSystemProperty(
+            named = "arbiter.rounds",
+            matches = ".+",
+            disabledReason = "only in the soak test")
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
+    void no_transaction_is_lost_in_random_partitions_and_pauses() {
+        playRandomFaults();
     }
 
     @ParameterizedTest
