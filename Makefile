@@ -20,7 +20,7 @@ export PATH := $(CURDIR)/target/maven/bin:$(CURDIR)/target/nodejs/bin:$(PATH)
 BUILT := target/safekit/Application_Modules/demo/notes.safe
 CORPUS := tests/architecture/src/test/corpus
 PARSERS := $(notdir $(wildcard $(CORPUS)/*))
-WITHOUT_REPOSITORY := b41a3a7c
+PREVIOUS_RELEASE := 87c1e46d
 # Puts the sources of an earlier commit into target/before.
 checkout = rm -rf target/before && git clone -q . target/before && git -C target/before checkout -q $(1)
 # Java compiles for speed here, as it does in use.
@@ -115,7 +115,7 @@ test-classes:
 
 tree: $(BUILT)
 
-old-packages: OLD = packages-of/$(shell git rev-parse --short=8 $(or $(BEFORE),$(WITHOUT_REPOSITORY)))
+old-packages: OLD = packages-of/$(shell git rev-parse --short=8 $(or $(BEFORE),$(PREVIOUS_RELEASE)))
 old-packages:
 	$(MAKE) target/$(OLD)
 	ln -sfn $(OLD) target/old-packages

@@ -6095,7 +6095,7 @@ paths:
                   description: The other node of a mirror, in a cluster of more than two nodes
                 strict:
                   type: boolean
-                  description: Refuse a change that is likely to cause an outage; the default at a terminal
+                  description: Refuse a change that is likely to cause an outage; the default
                 force:
                   type: boolean
                   description: Only warn of a change that is likely to cause an outage
@@ -6166,7 +6166,7 @@ paths:
               properties:
                 strict:
                   type: boolean
-                  description: Refuse a change that is likely to cause an outage; the default at a terminal
+                  description: Refuse a change that is likely to cause an outage; the default
                 force:
                   type: boolean
                   description: Only warn of a change that is likely to cause an outage
@@ -11738,6 +11738,7 @@ components:
       - names
       - fingerprint
       - fromClusterCa
+      - pem
     ChangePlan:
       type: object
       properties:
@@ -12363,6 +12364,7 @@ components:
       required:
       - signature
       - date
+      - ownKey
     ConfigVocabularyAttribute:
       type: object
       properties:
@@ -13184,6 +13186,7 @@ components:
       - farmLans
       - groups
       - witness
+      - fencing
     LayoutNetwork:
       type: object
       properties:
@@ -13212,6 +13215,7 @@ components:
       required:
       - lan
       - async
+      - commit
       - directories
     LayoutRule:
       type: object
@@ -14282,6 +14286,8 @@ components:
       - totalBytes
       - freeBytes
       - points
+      - kept
+      - marks
     ReplicaStoreMark:
       type: object
       properties:
@@ -14772,6 +14778,7 @@ components:
       required:
       - name
       - backup
+      - category
       - imports
     TestReport:
       type: object
@@ -14817,6 +14824,8 @@ components:
       - changes
       - more
       - missing
+      - time
+      - clocks
     TimelineChange:
       type: object
       properties:

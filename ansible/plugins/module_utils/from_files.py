@@ -30,7 +30,7 @@ def create(safekit: SafeKit, module: Values) -> None:
     if not (installed and are_wanted(signatures(safekit, name), module)):
         safekit.run("module", "install", "-m", name, safekit.temporary_file(packed.getvalue(), "module.safe"))
     try:
-        safekit.run("-H", ",".join(module["nodes"]), "-E", name)
+        safekit.run("-H", ",".join(module["nodes"]), "-E", name, "--force")
     except Failure:
         safekit.run("module", "uninstall", "-m", name)
         raise

@@ -117,7 +117,7 @@ def copy_to_new_nodes(safekit: SafeKit, module: Values, layout: Values) -> None:
     if missing:
         require_no_edits(safekit, name)
         trust_nodes(safekit, module)
-        safekit.run("-H", ",".join(nodes), "-E", name)
+        safekit.run("-H", ",".join(nodes), "-E", name, "--force")
         safekit.report(f"{name}: copy its configuration to {', '.join(missing)}")
 
 

@@ -22,7 +22,7 @@ async function setChecker(action?: string) {
   await node1.sh(
     `sed -i 's|<check><tcp ident="typo".*</check>||; s|</service>|${action ? checker : ''}&|' $SAFE/modules/notes/conf/userconfig.xml`,
   );
-  await node1.safekit('-H', 'node1,node2', '-E', 'notes');
+  await node1.safekit('-H', 'node1,node2', '-E', 'notes', '--force');
 }
 
 test('an abandoned wizard and a switchover raise no alarm', async ({ page }) => {

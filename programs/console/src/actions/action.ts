@@ -123,8 +123,8 @@ export function commandsOf(action: Action, view?: ModuleView): string[][] {
 
 /**
  * The value of `expect` for the states on the screen. It leaves out the nodes for which the
- * receiving node may have another answer than the events: those of older versions, and those that
- * have only just become unreachable.
+ * receiving node may have another answer than the events: those that have not reported a state, and
+ * those that have only just become unreachable.
  */
 export function expectedStates({ mode, nodes }: ModuleView): string | undefined {
   const states = nodes.flatMap(({ node, state, isReachable, isLost, report }) => {

@@ -15,7 +15,7 @@ export interface Field {
   input?: readonly string[] | 'lan' | 'switch' | 'flow';
   /** What the product assumes without the attribute. Such a field may be empty. */
   fallback?: string;
-  /** The fallback is never written, because older versions do not know the attribute. */
+  /** Choosing the fallback removes the attribute. */
   omitsFallback?: boolean;
   /** The fallback of a checker with when="pre". */
   fallbackBeforeStart?: string;

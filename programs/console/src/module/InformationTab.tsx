@@ -69,7 +69,6 @@ export function InformationTab() {
   );
 }
 
-/** Shows nothing for a node whose version has no such figures. */
 function Usage({ node }: { node: string }) {
   const { t } = useTranslation('module');
   const { data } = useQuery({

@@ -14,7 +14,7 @@ interface Props {
 }
 
 export function RecoveryPoints({ store, children }: Props) {
-  const { points: times, kept = [] } = store;
+  const { points: times, kept } = store;
   const marks = marksOf(store);
   const { t } = useTranslation('replica');
   const id = useId();

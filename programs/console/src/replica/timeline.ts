@@ -8,14 +8,10 @@ export interface Mark {
   time: string;
 }
 
-/** Nodes of an earlier version report neither marks nor kept points. */
-export type Store = Pick<Schema<'ReplicaStore'>, 'points'> & {
-  marks?: { kind: string; time: string }[];
-  kept?: string[];
-};
+export type Store = Pick<Schema<'ReplicaStore'>, 'points' | 'marks' | 'kept'>;
 
 /** A node of a later version may report other kinds. */
-export function marksOf({ marks = [] }: Store): Mark[] {
+export function marksOf({ marks }: Store): Mark[] {
   return marks.filter((mark): mark is Mark => KINDS.some((kind) => kind === mark.kind));
 }
 

@@ -31,10 +31,10 @@ async function load(module: string): Promise<Saved> {
   return {
     files: await Promise.all(list.files.map((file) => read(module, file))),
     signature: current.signature,
-    ownKey: current.ownKey ?? false,
+    ownKey: current.ownKey,
     applied: active && {
       signature: active.signature,
-      ownKey: active.ownKey ?? false,
+      ownKey: active.ownKey,
       diff: changes?.diff ?? '',
     },
   };

@@ -39,7 +39,7 @@ export function useSubmission(editing: Editing) {
         );
         return { check };
       }
-      const body = { nodes: nodes.join(','), strict: !force };
+      const body = { nodes: nodes.join(','), force };
       const request = api().POST('/modules/{module}/config/apply', { params, body });
       const exported = (await runJob(request, undefined, setJob)).result;
       await reload({ queryKey: layoutQuery.queryKey });

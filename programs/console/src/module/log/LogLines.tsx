@@ -13,7 +13,7 @@ import { countNew, isFiltered, type LogFilter, type LogPage } from './log';
 import { LogTable } from './LogTable';
 import { logQuery, readLog } from './queries';
 
-/** Verbose lines, and the lines of nodes with an older version, have no event. */
+/** Verbose lines, and those of other nodes in a cluster without a key, have no event. */
 const POLL_MS = 5_000;
 
 interface Props {

@@ -10,7 +10,7 @@ const POLL_MS = 5_000;
 
 /**
  * The resources of the selected node, from the event stream, which also keeps those of a node that
- * is down. Older versions send none there, so they are asked.
+ * is down. A node that has sent none is asked.
  */
 export function useResources() {
   const { module, node } = useTab();

@@ -32,7 +32,7 @@ export function Why({ change }: { change: Change }) {
       {logId === undefined && <p>{t('timeline.notLogged')}</p>}
       <Loaded query={query}>
         {({ lines, state, causes, peer }) =>
-          // Older versions send only the text.
+          // Without causes, the text says why none is known.
           causes?.length ? (
             <>
               <Entries

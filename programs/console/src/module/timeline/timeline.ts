@@ -16,7 +16,7 @@ export function byDay(changes: Change[], utc: boolean): [string, Change[]][] {
 }
 
 /** The clocks that differ by clearly more than the error of the measurement. */
-export function skewedClocks({ clocks = [] }: Schema<'Timeline'>) {
+export function skewedClocks({ clocks }: Schema<'Timeline'>) {
   return clocks.filter(
     ({ offsetMillis, errorMillis }) => Math.abs(offsetMillis) - errorMillis > NOTABLE_OFFSET_MS,
   );

@@ -95,8 +95,6 @@ public record Operation<R extends Result>(
         UNAUDITED,
         /** Refused with several nodes in {@code -H}, which would refuse each other's delivery. */
         CHANGES_BOTH_NODES,
-        /** With {@code -H}, released versions print a banner before each node's JSON. */
-        JSON_WITH_BANNERS,
         /** Its clients stay connected, so they do not count towards the limit of connections. */
         STAYS_CONNECTED,
         /** A node that is in no cluster yet runs it for whoever knows its invitation code. */

@@ -5,20 +5,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import safekit.api.catalog.ReplicaOperations;
 import safekit.api.catalog.UpgradeOperations;
 import safekit.api.monitoring.UpgradeRepairs;
 import safekit.cli.Client.NotRunning;
 import safekit.core.config.upgrade.NodeReport;
 import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.core.protocol.local.Refusal;
 
 /**
  * Reaches all nodes of the cluster through this node's safeadmin, for {@link UpgradeRun}.
  *
  * <p>This is the only place where the command parses the text output of {@code -H}. An upgrade
- * begins while the daemons still run the previous version, which may have no JSON form, so the
- * banner between nodes and the lines of {@code upgrade node} must stay as they are.
+ * begins while the daemons still run the previous version, so the banner between nodes and the
+ * lines of {@code upgrade node} must stay as they are.
  */
 record ClusterNodes(Path socket) implements UpgradeRun.Nodes {
     /** The start of the banner before each node's answer. */
@@ -35,6 +35,17 @@ record ClusterNodes(Path socket) implements UpgradeRun.Nodes {
             throw new IOException(text(output));
         }
         return reports;
+    }
+
+    /**
+     * The previous release announces no level of its own. It is the first that has this query,
+     * which reads only; an unreachable node gives another exit code.
+     */
+    @Override
+    public boolean isTooOld(String node) throws IOException, NotRunning {
+        String name = ReplicaOperations.NAMES.key() + "=safekit";
+        return send(node, new ArrayList<>(), ReplicaOperations.PACKAGES.name(), name)
+                == Main.FAILURE;
     }
 
     @Override
@@ -72,7 +83,9 @@ record ClusterNodes(Path socket) implements UpgradeRun.Nodes {
     private int send(String node, List<Output> output, String... words)
             throws IOException, NotRunning {
         var arguments = new ArrayList<>(List.of(words));
-        arguments.add("nodes=" + node);
+        if (!node.equals(HERE)) {
+            arguments.add("nodes=" + node);
+        }
         arguments.add("text=upgrade run: " + words[0]);
         arguments.add("pid=" + ProcessHandle.current().pid());
         return new Client(socket).askNow(new Request("", "/", Map.of(), arguments), output::add);
@@ -113,11 +126,7 @@ record ClusterNodes(Path socket) implements UpgradeRun.Nodes {
             reports.add(
                     errors.isEmpty()
                             ? NodeReport.parse(node, lines)
-                            : NodeReport.unreachable(
-                                    node,
-                                    Refusal.UNKNOWN_OPERATION.isIn(why)
-                                            ? "its SafeKit is too old for this command: restart safeadmin there by hand, the secondary first"
-                                            : why));
+                            : NodeReport.unreachable(node, why));
         }
         lines.clear();
         errors.setLength(0);

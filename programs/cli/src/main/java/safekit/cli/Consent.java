@@ -31,13 +31,6 @@ final class Consent {
 
     private Consent() {}
 
-    /** An older safeadmin would ignore --isolated, and with --yes run a real failover drill. */
-    static void removeIfIsolated(List<String> words) {
-        if (words.contains(ISOLATED)) {
-            words.removeIf(YES::equals);
-        }
-    }
-
     static boolean isNeeded(Operation<?> operation, List<String> words) {
         boolean interrupts =
                 operation.resultType() == ChangePlan.class
@@ -100,9 +93,7 @@ final class Consent {
             throws IOException {
         String id =
                 RestorePlan.backupIn(plan)
-                        .orElseThrow(() ->
-                                new IOException(
-                                        "safeadmin runs an older version, which does not name the backup: restart it"));
+                        .orElseThrow(() -> new IOException("the plan names no backup"));
         var parameter =
                 operation.equals(BackupOperations.RESTORE)
                         ? BackupOperations.BACKUP

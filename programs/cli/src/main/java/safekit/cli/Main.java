@@ -181,7 +181,6 @@ public final class Main {
         }
         words.add("text=" + secrets.mask(arguments));
         words.add("pid=" + ProcessHandle.current().pid());
-        Consent.removeIfIsolated(words);
         boolean json = words.contains("output=json");
         if (operation.name().equals(InitOperations.INIT.name())
                 && !words.contains("yes=on")
@@ -207,7 +206,7 @@ public final class Main {
             return new StatusWatch(StatusWatch.Style.of(json, terminal), System.out, System.err)
                     .run(socket, request(operation, words));
         }
-        return ask(socket, operation, words, json);
+        return new Client(socket).ask(request(operation, words));
     }
 
     private static String useSnmpd(String command, Path safe) {
@@ -218,15 +217,6 @@ public final class Main {
         Use systemctl to start, stop or enable snmpd. See the manual's page snmp.md.
         """
                 .formatted(command, safe);
-    }
-
-    private static int ask(Path socket, Operation<?> operation, List<String> words, boolean json)
-            throws Client.NotRunning, IOException, InterruptedException {
-        if (json && JsonOutput.isNeededFor(operation)) {
-            var out = new JsonOutput(operation, Terminal.OUT, Terminal.ERR);
-            return out.finish(new Client(socket).ask(request(operation, words), out));
-        }
-        return new Client(socket).ask(request(operation, words));
     }
 
     /**

@@ -45,6 +45,12 @@ final class UpgradeRun {
 
     /** The nodes of the cluster, this one among them. */
     interface Nodes {
+        /** Stands for the node on which the command runs. */
+        String HERE = "this node";
+
+        /** Whether the node runs a release before the previous one. */
+        boolean isTooOld(String node) throws IOException, NotRunning;
+
         /** The current report of each node. */
         List<NodeReport> ask() throws IOException, NotRunning;
 
@@ -101,8 +107,7 @@ final class UpgradeRun {
 
     /** Prints what {@link #run} would do. Returns the exit code. */
     int plan(boolean json) throws IOException, NotRunning {
-        known = nodes.ask();
-        var plan = describe(Upgrade.plan(known, interrupt));
+        var plan = describe(steps());
         var printer = new StreamPrinter(out, err);
         if (json) {
             printer.json(plan);
@@ -121,8 +126,7 @@ final class UpgradeRun {
      * @param answers where a person answers whether to begin; null when nobody is to be asked
      */
     int run(@Nullable BufferedReader answers) throws IOException, NotRunning {
-        known = nodes.ask();
-        List<Step> steps = Upgrade.plan(known, interrupt);
+        List<Step> steps = steps();
         var plan = describe(steps);
         plan.print(new StreamPrinter(out, err));
         if (plan.exitCode() != 0) {
@@ -151,6 +155,19 @@ final class UpgradeRun {
             err.println("Error: " + e.getMessage());
             return Main.FAILURE;
         }
+    }
+
+    private List<Step> steps() throws IOException, NotRunning {
+        if (nodes.isTooOld(Nodes.HERE)) {
+            return List.of(Upgrade.skipsRelease(Nodes.HERE));
+        }
+        known = nodes.ask();
+        for (NodeReport each : known) {
+            if (each.needsRestart() && nodes.isTooOld(each.node())) {
+                return List.of(Upgrade.skipsRelease(each.node()));
+            }
+        }
+        return Upgrade.plan(known, interrupt);
     }
 
     private UpgradePlan describe(List<Step> steps) throws IOException, NotRunning {

@@ -2,19 +2,16 @@ package safekit.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.time.LocalDateTime;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import safekit.cli.StatusWatch.Frame;
 import safekit.cli.StatusWatch.Style;
 
-/** What is written to terminals, pipes and readers of JSON. */
+/** What is written to terminals and pipes. */
 class OutputTest {
     private static final LocalDateTime NOW = LocalDateTime.of(2026, 12, 20, 3, 10);
 
@@ -31,38 +28,6 @@ class OutputTest {
         assertThat(Terminal.of("12", Map.of("TERM", "dumb")).requestWords()).isEmpty();
         assertThat(Terminal.of("12", Map.of("TERM", "xterm", "NO_COLOR", "1")).requestWords())
                 .containsExactly("terminal=on");
-    }
-
-    private int answer(String command, int code, String... pieces) throws IOException, UsageError {
-        var json = new JsonOutput(Commands.find(List.of(command)), out, err);
-        for (String each : pieces) {
-            json.write(each.getBytes(UTF_8));
-        }
-        return json.finish(code);
-    }
-
-    @Test
-    void json_passes_with_its_exit_code() throws IOException, UsageError {
-        assertThat(answer("state", 3, "", "{\"a\":", "1}\n")).isEqualTo(3);
-        assertThat(out.toString(UTF_8)).isEqualTo("{\"a\":1}\n");
-        assertThat(err.toString(UTF_8)).isEmpty();
-    }
-
-    @Test
-    void a_query_fails_if_an_older_safeadmin_answers_in_text() {
-        assertThatIOException()
-                .isThrownBy(() -> answer("state", 0, "STOP\n"))
-                .withMessageContaining("too old");
-        assertThatIOException().isThrownBy(() -> answer("state", 0));
-        assertThatIOException().isThrownBy(() -> answer("logview", 0, "| line\n"));
-        assertThat(out.toString(UTF_8)).isEmpty();
-        assertThat(err.toString(UTF_8)).isEqualTo("STOP\n");
-    }
-
-    @Test
-    void an_action_that_an_older_safeadmin_has_run_still_succeeds() throws IOException, UsageError {
-        assertThat(answer("start", 0)).isZero();
-        assertThat(err.toString(UTF_8)).startsWith("Warning: the running safeadmin is too old");
     }
 
     private void watch(Style style, String... answers) {

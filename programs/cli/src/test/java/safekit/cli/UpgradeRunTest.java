@@ -38,6 +38,7 @@ class UpgradeRunTest {
         private final boolean[] isNew = new boolean[2];
         private final List<String> repaired = new ArrayList<>();
         private String unsafe = "";
+        private String tooOld = "";
         private String lacking = "";
         private int primary;
         private int away = -1;
@@ -76,6 +77,11 @@ class UpgradeRunTest {
             var ready = new DisplayState(state, Substate.Ready);
             return new NodeReport.Module(
                     name, mode, Condition.running(ready, Condition.Copy.GOOD, -1, ""), false);
+        }
+
+        @Override
+        public boolean isTooOld(String node) {
+            return node.equals(tooOld);
         }
 
         @Override
@@ -260,6 +266,18 @@ class UpgradeRunTest {
     }
 
     @Test
+    void an_upgrade_that_would_skip_a_release_changes_nothing_and_names_the_node()
+            throws Exception {
+        for (String node : List.of(UpgradeRun.Nodes.HERE, "node1")) {
+            pair.tooOld = node;
+            assertThat(run(null)).isEqualTo(1);
+            assertThat(printed())
+                    .contains("SafeKit on " + node + " is too old", "previous release");
+        }
+        assertThat(pair.orders).isEmpty();
+    }
+
+    @Test
     void the_answers_of_several_nodes_are_taken_apart() {
         NodeReport one = pair.report(0);
         var outputs = new ArrayList<Output>();
@@ -267,14 +285,11 @@ class UpgradeRunTest {
         one.print().forEach(line -> outputs.add(Output.of(1, line + "\n")));
         outputs.add(Output.of(1, "---------------- Server=node2 ----------------\n"));
         outputs.add(Output.of(2, "Error: node2 does not answer (10.0.0.2: refused)\n"));
-        outputs.add(Output.of(1, "---------------- Server=node3 ----------------\n"));
-        outputs.add(Output.of(2, "Error: upgrade node is not available in this version\n"));
         assertThat(ClusterNodes.read(outputs))
                 .satisfiesExactly(
                         each -> assertThat(each).isEqualTo(one),
                         each ->
                                 assertThat(each.silence())
-                                        .isEqualTo("node2 does not answer (10.0.0.2: refused)"),
-                        each -> assertThat(each.silence()).startsWith("its SafeKit is too old"));
+                                        .isEqualTo("node2 does not answer (10.0.0.2: refused)"));
     }
 }

@@ -48,7 +48,7 @@ public final class ArbiterOperations {
                     .example("safekit arbiter remove -m db", "run db without an arbiter")
                     .add();
 
-    /** Releases without arbiters and fencing do not know this request, and so refuse it. */
+    /** A node of protocol level 1 sends this before it accepts an arbiter or fencing. */
     public static final Operation<Done> PROBE =
             SUBJECT.unauditedPeerAction("arbiter probe")
                     .summary("succeed if this release supports arbiters and fencing")

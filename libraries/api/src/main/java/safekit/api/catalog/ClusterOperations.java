@@ -247,7 +247,6 @@ public final class ClusterOperations {
                     .is(Trait.OPEN_TO_INVITER, Trait.PEER)
                     .add();
 
-    /** No option of {@link #DECONFIG}: an older version would ignore that and leave at once. */
     public static final Operation<Done> MAY_LEAVE =
             SUBJECT.unauditedPeerAction("cluster mayleave")
                     .summary("fail if this node cannot leave the cluster")

@@ -10,8 +10,7 @@ import safekit.api.Role;
 
 /**
  * The queries with which the Ansible collection learns whether a command would change anything,
- * including secrets, which no operation returns. They are not dry runs of those commands, because
- * an older safeadmin would ignore that option and make the change.
+ * including secrets, which no operation returns.
  */
 public final class CompareOperations {
     static final Subject SUBJECT = new Subject(Group.SCRIPTING);

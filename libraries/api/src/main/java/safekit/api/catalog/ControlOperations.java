@@ -249,7 +249,7 @@ public final class ControlOperations {
                             "wait up to a minute for the application")
                     .add();
 
-    /** Nodes of the previous release know it by this name. */
+    /** Nodes of protocol level 1 know it by this name. */
     public static final Operation<Done> SERVING =
             SUBJECT.unauditedPeerAction("replica serving")
                     .summary("wait until the application passes its checks on this node")

@@ -24,9 +24,7 @@ public final class DeliveryOperations {
     public static final Parameter<String> DELIVERY =
             Parameter.text("delivery").required().described("the random id of the delivery");
     public static final Parameter<String> SENDER =
-            Parameter.anyText("giver")
-                    .described(
-                            "the coordinating node; empty for the same node, absent in old releases");
+            Parameter.anyText("giver").described("the coordinating node; empty for the same node");
     public static final Parameter<Boolean> STRICT =
             Parameter.flag("strict").described("refuse a risky change");
     public static final Parameter<Boolean> MISSED =

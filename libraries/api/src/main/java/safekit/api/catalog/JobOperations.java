@@ -61,7 +61,7 @@ public final class JobOperations {
                     .example("safekit job cancel 1798307000000", "end a config script that hangs")
                     .add();
 
-    /** Older versions ignore a request's expected state and output format, and lack this. */
+    /** A node of protocol level 1 sends this before it forwards an action of a web caller. */
     public static final Operation<Done> SUPPORTED =
             SUBJECT.peerQuery("job supported", Role.MONITOR, Done.class)
                     .summary("succeed if this version can run the actions of the REST API")

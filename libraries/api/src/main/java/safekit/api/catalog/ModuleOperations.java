@@ -3,7 +3,6 @@ package safekit.api.catalog;
 import static safekit.api.Common.MODULE;
 import static safekit.api.Common.OPTIONAL_MODULE;
 
-import safekit.api.Arguments;
 import safekit.api.Common;
 import safekit.api.Done;
 import safekit.api.Operation;
@@ -53,8 +52,7 @@ public final class ModuleOperations {
     public static final Parameter<Boolean> STRICT =
             Parameter.flag("strict")
                     .asOption("--strict")
-                    .described(
-                            "refuse a change that is likely to cause an outage; the default at a terminal");
+                    .described("refuse a change that is likely to cause an outage; the default");
     public static final Parameter<Boolean> FORCE =
             Parameter.flag("force")
                     .asOption("--force")
@@ -223,12 +221,4 @@ public final class ModuleOperations {
                     .add();
 
     private ModuleOperations() {}
-
-    /**
-     * Whether {@code config} or {@code -E} refuses a risky change. Scripts must ask for that,
-     * because released versions apply it.
-     */
-    public static boolean isStrict(Arguments<?> arguments) {
-        return !arguments.has(FORCE) && (arguments.has(STRICT) || arguments.has(Common.TERMINAL));
-    }
 }

@@ -155,7 +155,7 @@ public final class MonitoringOperations {
                                     "report only this module and the problems of its nodes"),
                             DETAILS,
                             PROBLEM_LANGUAGE)
-                    .is(Trait.JSON_WITH_BANNERS, Trait.EVERYDAY, Trait.IGNORES_SAFEMODULE)
+                    .is(Trait.EVERYDAY, Trait.IGNORES_SAFEMODULE)
                     .example("safekit status", "check the whole cluster")
                     .example(
                             "safekit status -m db -o json",
@@ -168,7 +168,7 @@ public final class MonitoringOperations {
                     .description(
                             "Compares the nodes of each module. The exit code is 1 if there is an error; warnings do not count.")
                     .with(OPTIONAL_MODULE, PROBLEM_LANGUAGE)
-                    .is(Trait.JSON_WITH_BANNERS, Trait.EVERYDAY)
+                    .is(Trait.EVERYDAY)
                     .example(
                             "safekit healthcheck -m db",
                             "check the nodes of db before a switchover")

@@ -46,12 +46,6 @@ public final class WitnessOperations {
                             "safekit witness remove -m db", "accept the risk of split brain for db")
                     .add();
 
-    /** Releases without witnesses do not know this request, and so refuse it. */
-    public static final Operation<Done> PROBE =
-            SUBJECT.unauditedPeerAction("witness probe")
-                    .summary("succeed if this release supports witnesses")
-                    .add();
-
     public static final Parameter<String> TARGET =
             Parameter.text("target")
                     .required()

@@ -12,7 +12,7 @@ import safekit.core.ha.protection.LockAnswer;
 public record LockReply(LockAnswer answer) implements Result {
     private static final Pattern LINE =
             Pattern.compile(
-                    "%1$s %1$s %2$s %2$s %1$s(?: %1$s)?( .*)?"
+                    "%1$s %1$s %2$s %2$s %1$s %1$s( .*)?"
                             .formatted("([0-9]{1,18})", "(FREE|HELD|UNKNOWN)"));
 
     /** Reads the text form; null if the text is something else. */
@@ -27,7 +27,7 @@ public record LockReply(LockAnswer answer) implements Result {
                 Hold.valueOf(words.group(3)),
                 Hold.valueOf(words.group(4)),
                 Long.parseLong(words.group(5)),
-                words.group(6) == null ? 0 : Long.parseLong(words.group(6)));
+                Long.parseLong(words.group(6)));
     }
 
     @Override

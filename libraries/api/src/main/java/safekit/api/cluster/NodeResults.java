@@ -8,7 +8,7 @@ public record NodeResults(List<Entry> nodes) {
     /**
      * The answer of one node, which has one of the last three components.
      *
-     * @param text the output of an older version that has no JSON form for the command
+     * @param text the output if it is not JSON, as when the node refuses the request unread
      */
     public record Entry(
             String node,

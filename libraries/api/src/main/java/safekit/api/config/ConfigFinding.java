@@ -14,7 +14,7 @@ import safekit.core.config.Severity;
  * @param why may be empty, like the correction
  * @param code set for the findings that programs must recognize, such as {@code CHECKER_FAILS}
  * @param subject the value or name that the code is about
- * @param risk true for a warning that {@code --strict} refuses
+ * @param risk true for a warning that only {@code --force} overrides
  */
 public record ConfigFinding(
         Severity severity,

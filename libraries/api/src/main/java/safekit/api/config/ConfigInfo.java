@@ -16,9 +16,9 @@ public record ConfigInfo(@Nullable Version active, Version current) implements R
      *
      * @param signature a SHA-256 of the names and contents of its files
      * @param date when it was applied or last edited, in seconds since 1970
-     * @param ownKey whether the module has a key of its own; null from an older version
+     * @param ownKey whether the module has a key of its own
      */
-    public record Version(String signature, long date, @Nullable Boolean ownKey) {}
+    public record Version(String signature, long date, boolean ownKey) {}
 
     @Override
     public void print(Printer out) {

@@ -7,19 +7,17 @@ import safekit.api.Result;
 /**
  * The reply to {@code delivery begin}. Its text is a wire format.
  *
- * @param version the highest configuration version that the node knows; null if one of the two
- *     nodes runs a release that does not number them
+ * @param version the highest configuration version that the node knows
  */
-public record DeliveryBegun(@Nullable Long version) implements Result {
+public record DeliveryBegun(long version) implements Result {
     @Override
     public void print(Printer out) {
-        if (version != null) {
-            out.line(version.toString());
-        }
+        out.line(Long.toString(version));
     }
 
-    public static DeliveryBegun parse(String output) {
+    /** Null if the output is no such reply. */
+    public static @Nullable DeliveryBegun parse(String output) {
         String number = output.strip();
-        return new DeliveryBegun(number.matches("[0-9]{1,18}") ? Long.valueOf(number) : null);
+        return number.matches("[0-9]{1,18}") ? new DeliveryBegun(Long.parseLong(number)) : null;
     }
 }

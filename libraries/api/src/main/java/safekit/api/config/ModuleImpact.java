@@ -27,7 +27,7 @@ public record ModuleImpact(Validation validation, List<Node> nodes) implements R
         BUSY("is changing its state; try again later"),
         /** The configuration has errors on this node, or the node has unapplied edits. */
         REFUSED("would refuse it"),
-        /** The node is unreachable, has an older version, or failed to check. */
+        /** The node is unreachable, or has failed to check. */
         UNKNOWN("could not be checked");
 
         private final String words;
@@ -61,7 +61,7 @@ public record ModuleImpact(Validation validation, List<Node> nodes) implements R
      * @param liveChanges the changes that need no stop, such as those of checkers
      * @param resetSwitches which of failover, checker and errd an administrator has switched;
      *     applying resets them
-     * @param changes of a running module; absent in the answer of an older version
+     * @param changes of a running module
      */
     public record Node(
             String node,

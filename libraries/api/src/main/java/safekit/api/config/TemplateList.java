@@ -14,7 +14,7 @@ public record TemplateList(List<Template> templates) implements Result {
      * @param mode {@code mirror}, {@code farm} or {@code light}; null if there is an error
      * @param backup whether it is the backup of an uninstalled module
      * @param error why its configuration cannot be read; null if it can
-     * @param category generic, demo, published, other or backup; null from an older version
+     * @param category generic, demo, published, other or backup
      * @param description from its template.xml, or the comment before {@code <safe>} in its
      *     userconfig.xml
      * @param title null unless it has a template.xml
@@ -25,7 +25,7 @@ public record TemplateList(List<Template> templates) implements Result {
             @Nullable String mode,
             boolean backup,
             @Nullable String error,
-            @Nullable String category,
+            String category,
             @Nullable String description,
             @Nullable String title,
             boolean imports) {}

@@ -10,15 +10,15 @@ import safekit.api.Result;
  *
  * @param more whether older states exist
  * @param missing the nodes whose states could not be read
- * @param time when the answering node made the report, in ISO 8601; absent from older versions
- * @param clocks of the other nodes that have reported their time; absent from older versions
+ * @param time when the answering node made the report, in ISO 8601
+ * @param clocks of the other nodes that have reported their time
  */
 public record Timeline(
         List<Change> changes,
         boolean more,
         List<MissingNode> missing,
-        @Nullable String time,
-        @Nullable List<Clock> clocks)
+        String time,
+        List<Clock> clocks)
         implements Result {
     /**
      * @param logId the line of that node's log that reports the state; absent if the process died

@@ -24,8 +24,7 @@ public record InitOutcome(
         implements Result {
     /**
      * The exit code that stands for a question. The output is then one line each for its key, its
-     * text and its default answer, followed by the notes. The {@code safekit} command reads this
-     * format from older daemons too.
+     * text and its default answer, followed by the notes.
      */
     public static final int ASKS = 4;
 

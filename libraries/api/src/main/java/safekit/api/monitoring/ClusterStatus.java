@@ -156,7 +156,7 @@ public record ClusterStatus(
     }
 
     /**
-     * A module on one node. A node of an older version reports empty strings.
+     * A module on one node. The strings are empty until the node has published its state.
      *
      * @param percent the progress of a resync to this node, or -1
      * @param rule as in {@link Condition}, like {@code end} and {@code why}

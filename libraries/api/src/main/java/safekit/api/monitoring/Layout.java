@@ -51,11 +51,11 @@ public record Layout(
      * @param farmLans the lans on which the nodes of a farm watch each other
      * @param witness whether a split-brain checker is configured
      * @param arbiter the node or bucket that is configured as arbiter, if any
-     * @param fencing whether fencing is configured; absent from older versions
+     * @param fencing whether fencing is configured
      * @param witnesses the addresses in {@code <witness>}, and none for the gateway; absent without
      *     that element
-     * @param refusesProtection whether the mirror is unprotected on purpose; absent from older
-     *     versions
+     * @param refusesProtection whether the mirror is unprotected on purpose; absent from the
+     *     previous release
      */
     public record Module(
             String module,
@@ -68,7 +68,7 @@ public record Layout(
             List<FarmGroup> groups,
             boolean witness,
             @Nullable String arbiter,
-            @Nullable Boolean fencing,
+            boolean fencing,
             @Nullable List<String> witnesses,
             @Nullable Boolean refusesProtection) {
 
@@ -126,10 +126,9 @@ public record Layout(
      * The replicated directories.
      *
      * @param async {@code second} or {@code none}
-     * @param commit the commit mode, "write" or "sync"; absent from older versions
+     * @param commit the commit mode, "write" or "sync"
      */
-    public record Replication(
-            String lan, String async, @Nullable String commit, List<String> directories) {
+    public record Replication(String lan, String async, String commit, List<String> directories) {
         static @Nullable Replication of(ModuleConfig config, @Nullable ClusterConfig cluster) {
             if (config.directories().isEmpty()) {
                 return null;

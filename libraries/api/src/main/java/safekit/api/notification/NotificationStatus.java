@@ -15,7 +15,7 @@ public record NotificationStatus(boolean enabled, List<Sender> nodes, List<Targe
     public enum State {
         RUNNING,
         STOPPED,
-        /** The node is unreachable, or its version has no notifications. */
+        /** The node is unreachable. */
         UNKNOWN
     }
 

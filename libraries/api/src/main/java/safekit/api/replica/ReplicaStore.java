@@ -1,7 +1,6 @@
 package safekit.api.replica;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import safekit.api.Printer;
 import safekit.api.Result;
 
@@ -9,16 +8,16 @@ import safekit.api.Result;
  * What a replica has stored.
  *
  * @param points the times of the recovery points, the newest first
- * @param kept those that do not expire; null from an earlier release
- * @param marks the latest restores and moves; null from an earlier release
+ * @param kept those that do not expire
+ * @param marks the latest restores and moves
  */
 public record ReplicaStore(
         String path,
         long totalBytes,
         long freeBytes,
         List<String> points,
-        @Nullable List<String> kept,
-        @Nullable List<Mark> marks)
+        List<String> kept,
+        List<Mark> marks)
         implements Result {
     /**
      * @param kind {@code restore}, {@code promotion}, {@code failback}, or {@code takeover} beside
@@ -33,7 +32,7 @@ public record ReplicaStore(
         out.line(
                 "Store        %s, %d of %d MiB free"
                         .formatted(path, freeBytes >> 20, totalBytes >> 20));
-        if (kept != null && !kept.isEmpty()) {
+        if (!kept.isEmpty()) {
             out.line("Kept         " + String.join(", ", kept));
         }
         out.line("");

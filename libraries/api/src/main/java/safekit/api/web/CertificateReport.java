@@ -22,7 +22,7 @@ public record CertificateReport(
      * @param notBefore in ISO 8601, as is {@code notAfter}
      * @param fingerprint the SHA-256 hash, as openssl and browsers show it
      * @param fromClusterCa false if the administrator has installed the certificate
-     * @param pem the certificate itself; absent from older versions
+     * @param pem the certificate itself
      */
     public record Certificate(
             String subject,
@@ -32,7 +32,7 @@ public record CertificateReport(
             List<String> names,
             String fingerprint,
             boolean fromClusterCa,
-            @Nullable String pem) {
+            String pem) {
 
         private void print(String title, Printer out) {
             out.line("%s: %s".formatted(title, subject));

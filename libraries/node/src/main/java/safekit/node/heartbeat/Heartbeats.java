@@ -254,7 +254,7 @@ public final class Heartbeats implements AutoCloseable {
             } else {
                 Heartbeat heartbeat =
                         HeartbeatCodec.open(in, identity, reading, channel.heartbeats);
-                listener.sharesRivalKey(heartbeat.incarnation(), derived.sharedWithSenderOf(in));
+                listener.sharesRivalKey(heartbeat.incarnation(), derived);
                 listener.heard(channel.ident(), heartbeat);
             }
         } catch (Refused refused) {

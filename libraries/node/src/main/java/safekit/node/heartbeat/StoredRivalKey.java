@@ -25,20 +25,11 @@ public final class StoredRivalKey {
     /** The key that the newest process of the peer can derive too. */
     private record Shared(long incarnation, RivalKey key) {}
 
-    /**
-     * Reads the file. A module must start without it, so problems only go to the log.
-     *
-     * @param wasPaired whether the node was ever paired. Without a file that happened under an
-     *     earlier release, whose rivals send their status in the clear
-     */
-    public StoredRivalKey(Path file, boolean wasPaired, Consumer<String> log) {
+    /** Reads the file. A module must start without it, so problems only go to the log. */
+    public StoredRivalKey(Path file, Consumer<String> log) {
         this.file = file;
         this.log = log;
-        if (Files.exists(file)) {
-            key = read();
-        } else {
-            key = wasPaired ? new RivalKey.Clear() : new RivalKey.None();
-        }
+        key = Files.exists(file) ? read() : new RivalKey.None();
     }
 
     private RivalKey read() {

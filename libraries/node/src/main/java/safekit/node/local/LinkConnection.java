@@ -46,12 +46,6 @@ public final class LinkConnection implements MessageChannel {
             LocalCodec.HEADER_BYTES + LocalCodec.MAX_BODY_BYTES + Sealer.TAG;
 
     /**
-     * The largest message that is read before the caller has shown that it has the key. Callers
-     * send an empty one first; those of earlier releases begin with a request.
-     */
-    private static final int LARGEST_FIRST = 64 << 10;
-
-    /**
      * The idle time of TCP keepalive. With the two values below, the kernel notices within 14
      * seconds that a silent machine is gone.
      */
@@ -70,6 +64,7 @@ public final class LinkConnection implements MessageChannel {
     private final LinkSeal incoming;
     private final Duration handshakeTimeout;
     private final ClusterKey key;
+    private final int peerLevel;
 
     /**
      * @param limit for the whole handshake, in whatever pieces its bytes arrive
@@ -91,15 +86,18 @@ public final class LinkConnection implements MessageChannel {
         socket.register(readable, SelectionKey.OP_READ);
         socket.register(writable, SelectionKey.OP_WRITE);
         try {
-            Keys found = handshake(keys, calls, deadline);
+            Greeted found = handshake(keys, calls, deadline);
             key = found.shared();
+            peerLevel = found.peerLevel();
             ClusterKey agreed = found.agreed();
             outgoing = new LinkSeal(agreed, calls);
             incoming = new LinkSeal(agreed, !calls);
             if (calls) {
                 writeSealed(ByteBuffer.allocate(0));
             } else {
-                int length = length(read(Integer.BYTES, deadline), LARGEST_FIRST);
+                // An empty message proves that the caller has the key. Nothing longer is read
+                // before.
+                int length = length(read(Integer.BYTES, deadline), Sealer.TAG);
                 decoder.add(incoming.open(read(length, deadline)));
             }
         } catch (IOException | Refused | RuntimeException e) {
@@ -140,13 +138,18 @@ public final class LinkConnection implements MessageChannel {
         return key;
     }
 
-    private record Keys(ClusterKey shared, ClusterKey agreed) {}
+    /** The protocol level that the other end has announced. */
+    public int peerLevel() {
+        return peerLevel;
+    }
+
+    private record Greeted(ClusterKey shared, ClusterKey agreed, int peerLevel) {}
 
     /**
      * Exchanges the handshakes and returns the key of this connection. The side that is called
      * greets in any case: so the caller learns what does not fit.
      */
-    private Keys handshake(List<ClusterKey> keys, boolean calls, Deadline deadline)
+    private Greeted handshake(List<ClusterKey> keys, boolean calls, Deadline deadline)
             throws IOException, Refused {
         var exchange = new KeyExchange(keys());
         byte[] received = calls ? null : read(LinkHandshake.SIZE, deadline);
@@ -164,9 +167,10 @@ public final class LinkConnection implements MessageChannel {
             throw Mismatch.otherClusterKey();
         }
         byte[] shared = exchange.with(handshake.share());
-        return new Keys(
+        return new Greeted(
                 chosen,
-                calls ? chosen.agreed(shared, ours, theirs) : chosen.agreed(shared, theirs, ours));
+                calls ? chosen.agreed(shared, ours, theirs) : chosen.agreed(shared, theirs, ours),
+                handshake.level());
     }
 
     /** A new pair of keys, for one connection. */

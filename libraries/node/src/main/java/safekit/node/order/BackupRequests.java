@@ -30,7 +30,7 @@ public final class BackupRequests {
 
     /**
      * @param pid the process that runs the command
-     * @param drill whether the command is an isolated drill; earlier releases ignore it
+     * @param drill whether the command is an isolated drill
      */
     public record Begin(int id, int pid, int spoolMib, int seconds, boolean drill) {
         /** A spool always has a limit, because a failover must apply it. */
@@ -39,7 +39,7 @@ public final class BackupRequests {
         }
 
         public String[] words() {
-            // The process of a release without snapshots knows only the first limit.
+            // The process of the previous release expects both limits.
             return new String[] {
                 BEGIN,
                 "" + id,
@@ -53,12 +53,7 @@ public final class BackupRequests {
 
         public static Begin parse(List<String> words) {
             int[] numbers = words.stream().skip(1).mapToInt(Integer::parseInt).toArray();
-            return new Begin(
-                    numbers[0],
-                    numbers[1],
-                    numbers[numbers.length > 5 ? 5 : 2],
-                    numbers[3],
-                    numbers.length > 4 && numbers[4] == 1);
+            return new Begin(numbers[0], numbers[1], numbers[5], numbers[3], numbers[4] == 1);
         }
     }
 }

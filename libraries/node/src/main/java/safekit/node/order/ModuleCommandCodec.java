@@ -16,7 +16,7 @@ public final class ModuleCommandCodec {
     private static final String YES = "1";
     private static final String NO = "0";
 
-    /** The verb, command, fullsync, counted and author; older versions send no more. */
+    /** The verb, command, fullsync, counted and author. The last word is optional. */
     private static final int FEWEST = 5;
 
     private ModuleCommandCodec() {}

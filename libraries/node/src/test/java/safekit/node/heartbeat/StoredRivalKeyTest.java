@@ -26,26 +26,26 @@ class StoredRivalKeyTest {
         return directory.resolve("rival.key");
     }
 
-    private StoredRivalKey open(boolean wasPaired) {
-        return new StoredRivalKey(file(), wasPaired, log::add);
+    private StoredRivalKey open() {
+        return new StoredRivalKey(file(), log::add);
     }
 
     @Test
     void the_key_is_stored_in_a_session_and_survives_a_restart() throws IOException {
-        StoredRivalKey stored = open(false);
+        StoredRivalKey stored = open();
         stored.heard(7, KEY);
         stored.inSessionWith(0);
         assertThat(stored.key()).isEqualTo(NONE);
         stored.inSessionWith(7);
-        assertThat(open(true).key()).isEqualTo(KEY);
+        assertThat(open().key()).isEqualTo(KEY);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
                 .isEqualTo("rw-------");
     }
 
     @Test
-    void a_replayed_heartbeat_of_an_earlier_release_does_not_switch_the_key_off() {
-        StoredRivalKey stored = open(true);
-        assertThat(stored.key()).as("paired under an earlier release").isEqualTo(CLEAR);
+    void a_replayed_heartbeat_of_an_earlier_process_does_not_switch_the_key_off() {
+        StoredRivalKey stored = open();
+        assertThat(stored.key()).as("without a file").isEqualTo(NONE);
         stored.heard(7, KEY);
         stored.heard(6, CLEAR);
         stored.inSessionWith(7);
@@ -53,13 +53,13 @@ class StoredRivalKeyTest {
 
         stored.heard(8, CLEAR);
         stored.inSessionWith(8);
-        assertThat(open(true).key()).as("the peer was downgraded").isEqualTo(CLEAR);
+        assertThat(open().key()).as("the cluster has no key any more").isEqualTo(CLEAR);
     }
 
     @Test
     void a_damaged_file_is_reported_and_accepts_no_rival() throws IOException {
         Files.writeString(file(), "0123");
-        assertThat(open(true).key()).isEqualTo(NONE);
+        assertThat(open().key()).isEqualTo(NONE);
         assertThat(log).singleElement().asString().contains("rival.key cannot be read");
     }
 }

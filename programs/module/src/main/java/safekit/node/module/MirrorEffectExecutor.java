@@ -129,7 +129,6 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         rivalKey =
                 new StoredRivalKey(
                         setup.home().userVar().resolve("rival.key"),
-                        !state.generation().peer().isEmpty(),
                         problem -> parts.journal().write(Message.PRINT_EVENT.line(problem)));
     }
 

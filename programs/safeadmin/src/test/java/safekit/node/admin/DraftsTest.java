@@ -127,7 +127,7 @@ class DraftsTest {
     }
 
     @Test
-    void a_risk_is_refused_at_a_terminal_and_announced_to_a_script() throws IOException {
+    void a_risk_is_refused_unless_it_is_forced() throws IOException {
         node.configureMirror("30s");
         TestNode.ok(node.run("module install", "module=other", "file=mirror.safe"));
         ModuleHome other = node.home.module("other");
@@ -136,16 +136,16 @@ class DraftsTest {
                 "<safe><service mode='light'><user><var name='SERVICES' value='service1.service'/></user></service></safe>";
         Files.writeString(other.userconfig(), xml);
 
-        assertThat(node.run("config", "module=other", "terminal=on").err())
+        assertThat(node.run("config", "module=other").err())
                 .contains("service1.service belongs to the module mirror", "--force");
         assertThat(other.safeconf()).doesNotExist();
-        TestNode.ok(node.run("config", "module=other", "terminal=on", "force=on"));
+        TestNode.ok(node.run("config", "module=other", "force=on"));
         TestNode.ok(node.run("config", "module=other", "strict=on"));
 
         Files.writeString(other.userconfig(), xml.replace("service1", "service2"));
-        TestNode.Result scripted = node.run("config", "module=other");
-        TestNode.ok(scripted);
-        assertThat(scripted.err()).contains("service2.service belongs to the module mirror");
+        TestNode.Result forced = node.run("config", "module=other", "force=on");
+        TestNode.ok(forced);
+        assertThat(forced.err()).contains("service2.service belongs to the module mirror");
     }
 
     @Test

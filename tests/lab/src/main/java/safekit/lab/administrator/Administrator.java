@@ -131,7 +131,7 @@ final class Administrator {
             case MAKE_KEY, REMOVE_KEY -> {
                 changedConfiguration = act.node();
                 desk.key(node, act.kind() == Act.Kind.MAKE_KEY).orThrow();
-                yield configured(act.node(), node.attempt("config"));
+                yield configured(act.node(), node.attempt("config", "--force"));
             }
             case CONFIGURE_CLUSTER, RENAME_NODES -> {
                 changedCluster = act.node();
@@ -315,7 +315,7 @@ final class Administrator {
             Outcome refused = desk.carryConfiguration(node(changedConfiguration), other);
             if (!refused.succeeded()) {
                 other.order("stop").becomes("STOP NotReady");
-                other.order("config");
+                other.order("config", "--force");
             }
         }
         for (int index = 0; index < 2; index++) {

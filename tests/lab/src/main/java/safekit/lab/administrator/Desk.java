@@ -93,7 +93,7 @@ final class Desk {
     Outcome configure(Node node, int choice) {
         String before = configuration(node);
         write(userconfig(node), Edit.change(before, choice));
-        Outcome applied = node.attempt("config");
+        Outcome applied = node.attempt("config", "--force");
         if (!applied.succeeded()) {
             write(userconfig(node), before);
         }
@@ -112,7 +112,7 @@ final class Desk {
                     from.host().path(conf(from).resolve(name)),
                     to.host().path(conf(to).resolve(name)));
         }
-        return to.attempt("config");
+        return to.attempt("config", "--force");
     }
 
     /** Makes these changes to the cluster.xml that a node has, and applies it with a new key. */
@@ -215,9 +215,10 @@ final class Desk {
             write(userconfig(node), asDelivered);
             key(node, false);
         }
-        if (!pair.nodes().stream().allMatch(node -> node.attempt("config").succeeded())) {
+        if (!pair.nodes().stream()
+                .allMatch(node -> node.attempt("config", "--force").succeeded())) {
             pair.bothStopped();
-            pair.nodes().forEach(node -> node.order("config"));
+            pair.nodes().forEach(node -> node.order("config", "--force"));
         }
     }
 }

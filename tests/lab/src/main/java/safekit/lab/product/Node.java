@@ -113,10 +113,15 @@ public final class Node {
     /** Replaces the programs with those of this dist tree, and restarts safeadmin. */
     public void changeVersion(Path dist) {
         endDaemon();
+        installVersion(dist);
+        boot();
+    }
+
+    /** Replaces the product's files as a package does: a running safeadmin keeps its version. */
+    public void installVersion(Path dist) {
         host.copyIn(dist, host.disk().resolve("dist"));
         sh("rm -r safekit/private/lib && cp -alf dist/. safekit && rm -r dist && sync -f .")
                 .orThrow();
-        boot();
     }
 
     /**

@@ -122,7 +122,7 @@ public final class Pair implements AutoCloseable {
      * The tree that node2 runs: the same one, or the one that the property `safekit.older` names.
      * Any test of a pair then shows whether a release still works together with one before it.
      */
-    private static Path older(Path dist) {
+    public static Path older(Path dist) {
         String older = System.getProperty("safekit.older", "");
         return older.isEmpty() ? dist : Path.of(older).toAbsolutePath();
     }

@@ -2,7 +2,6 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -12,21 +11,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import safekit.lab.host.Await;
 import safekit.lab.host.Outcome;
-import safekit.lab.product.Clusters;
 import safekit.lab.product.Node;
-import safekit.lab.product.Pair;
 import safekit.lab.product.Servers;
 
 /** The commands that manage an arbiter and report on it, used carelessly on three nodes. */
 @Tag("lab")
 class ArbiterCommandsTest {
     private static final String FILE = "safekit/modules/app/conf/userconfig.xml";
-    private static final String ADD_BY_HAND =
-            "sed -i 's|</heart>|<arbiter node=\"node3\"/>&|' " + FILE;
     private static final Pattern HERE = Pattern.compile("(?m)^ +here: +(.*)$");
 
     private final Servers servers = Servers.open(3, "unused");
@@ -213,52 +207,5 @@ class ArbiterCommandsTest {
         node1.boot();
         node1.start().becomes("SECOND Ready");
         var _ = awaitStatus(node3, "protection by arbiter node3, working.", "All is well.");
-    }
-
-    @Test
-    @EnabledIfSystemProperty(
-            named = "safekit.older",
-            matches = ".+",
-            disabledReason = "runs in the suite lab/mixed-versions")
-    void mixed_versions_refuse_an_arbiter_and_a_replica_until_all_three_nodes_are_upgraded() {
-        for (Node node : servers.nodes()) {
-            node.changeVersion(Path.of(System.getProperty("safekit.older")));
-        }
-        Clusters.agree(node1);
-        init().orThrow();
-        startPair();
-        node1.sh("echo older >replicated/written && sync replicated/written").orThrow();
-
-        upgrade(node3);
-        upgrade(node1);
-        String older = " runs an older SafeKit release, which does not support an arbiter";
-        refused(add(node1, "node3"), "node2" + older);
-        refused(node1.attempt("replica", "add", "node3"), "node2 runs an older SafeKit release");
-        node1.sh(ADD_BY_HAND).orThrow();
-        refused(node1.safekit("-H", "node1,node2", "-E", "app"), "node2" + older);
-        node2.sh(ADD_BY_HAND).orThrow();
-        refused(node2.attempt("config"), "unknown element <arbiter>");
-        refused(node1.attempt("config"), "node2" + older);
-        for (Node edited : List.of(node1, node2)) {
-            edited.sh("sed -i 's|<arbiter node=\"node3\"/>||' " + FILE).orThrow();
-        }
-
-        upgrade(node2);
-        node3.changeVersion(Path.of(System.getProperty("safekit.older")));
-        refused(add(node1, "node3"), "node3" + older);
-        refused(node1.attempt("replica", "add", "node3"), "its version of SafeKit is too old");
-        upgrade(node3);
-        assertThat(add(node1, "node3").orThrow().out()).contains("protects app from split brain");
-        node1.host().powerOff();
-        node2.becomes("ALONE Ready").logged(WithArbiter.GRANTED);
-        assertThat(node2.sh("cat replicated/written").out()).isEqualTo("older\n");
-    }
-
-    private void upgrade(Node node) {
-        node.changeVersion(Pair.dist());
-        if (node != node3) {
-            node.becomes("SECOND Ready");
-        }
-        var _ = awaitStatus(node, "safe on both nodes");
     }
 }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import safekit.lab.host.Await;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
@@ -79,19 +78,6 @@ class DrillVariantsTest {
             assertThat(pair.node1().attempt("drill", "--yes").orThrow().err())
                     .contains("http.site", ":8098/gone");
             Drills.leavesNothing(pair.node1(), pair.node2());
-        }
-    }
-
-    @Test
-    @EnabledIfSystemProperty(
-            named = "safekit.older",
-            matches = ".+",
-            disabledReason = "runs in the suite lab/mixed-versions")
-    void an_older_peer_prevents_a_drill() {
-        try (Pair pair = Pair.open(NotesModule.quick())) {
-            pair.paired();
-            assertThat(pair.node1().attempt(DRILL).err())
-                    .contains("node2 runs an older release", "safekit upgrade plan");
         }
     }
 }

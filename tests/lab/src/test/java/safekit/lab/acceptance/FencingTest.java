@@ -12,7 +12,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import safekit.lab.host.Await;
 import safekit.lab.host.Cut;
 import safekit.lab.host.Outcome;
@@ -326,21 +325,6 @@ class FencingTest extends OnTwoNodes {
         primary.becomes("ALONE Ready").neverLogged("Fencing <node>: no heartbeat");
         assertThat(configure(primary, fencing("")).toString())
                 .contains("only while both of its nodes are reachable");
-    }
-
-    @Test
-    @EnabledIfSystemProperty(
-            named = "safekit.older",
-            matches = ".+",
-            disabledReason = "runs in the suite lab/mixed-versions")
-    void an_older_peer_prevents_fencing() throws IOException {
-        Outcome config = configure(node1, fencing(""));
-        for (Outcome refused : List.of(config, node1.safekit("-H", "node1,node2", "-E", "notes"))) {
-            assertThat(refused.succeeded()).isFalse();
-            assertThat(refused.toString())
-                    .contains(
-                            "node2 runs an older SafeKit release, which does not support fencing");
-        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package safekit.lab.acceptance;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -50,9 +51,14 @@ abstract class OnTwoNodes {
         this.module = module;
     }
 
+    /** The product with which the nodes begin. */
+    Path tree() {
+        return Pair.dist();
+    }
+
     @BeforeAll
     void open() {
-        pair = Pair.open(module);
+        pair = Pair.open(module, tree(), (_, _) -> {});
         node1 = pair.node1();
         node2 = pair.node2();
     }

@@ -89,7 +89,7 @@ class RunningConfigTest extends OnTwoNodes {
                         "sed -i -e '/<check>/d' -e '/<errd /d' -e 's#<failover#%s&#' %s"
                                 .formatted(all, FILE))
                 .orThrow();
-        node.order("config");
+        node.order("config", "--force");
     }
 
     private static String tcp(String ident, int port, String action) {

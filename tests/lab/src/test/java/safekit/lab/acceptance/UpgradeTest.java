@@ -2,12 +2,17 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
+import safekit.lab.product.Pair;
 
-/** {@code safekit upgrade} where no systemd runs, so that a person restarts safeadmin. */
+/**
+ * {@code safekit upgrade} where no systemd runs, so that a person restarts safeadmin. The nodes
+ * begin with the release that {@code safekit.older} names.
+ */
 class UpgradeTest extends OnTwoNodes {
     private static final String NEWER =
             """
@@ -18,6 +23,16 @@ class UpgradeTest extends OnTwoNodes {
 
     UpgradeTest() {
         super(NotesModule.quick());
+    }
+
+    @Override
+    Path tree() {
+        return Pair.older(Pair.dist());
+    }
+
+    private static void install(Node node) {
+        node.installVersion(Pair.dist());
+        node.sh(NEWER).orThrow();
     }
 
     private static Outcome run(Node node) {
@@ -35,12 +50,12 @@ class UpgradeTest extends OnTwoNodes {
         pair.paired();
         try (var client = pair.client()) {
             client.awaitProgress(PROGRESS);
-            node2.sh(NEWER).orThrow();
-            Outcome early = run(node1);
+            install(node2);
+            Outcome early = run(node2);
             assertThat(early.exit()).isEqualTo(1);
             assertThat(early.err()).startsWith("Error: node1 lacks SafeKit 99");
 
-            node1.sh(NEWER).orThrow();
+            install(node1);
             Outcome first = run(node1);
             assertThat(first.exit()).isEqualTo(1);
             assertThat(first.out())
@@ -51,8 +66,11 @@ class UpgradeTest extends OnTwoNodes {
             assertThat(first.err()).contains("On that node: kill " + node2.daemonProcess() + " ");
             restarted(node2);
 
-            assertThat(run(node1).err()).contains("kill " + node1.daemonProcess() + " ");
-            node2.becomes("PRIM Ready");
+            // The old safeadmin directs the switchover, and each of them asks for the next restart.
+            for (Node node : pair.nodes()) {
+                assertThat(run(node).err()).contains("kill " + node1.daemonProcess() + " ");
+                node2.becomes("PRIM Ready");
+            }
             restarted(node1);
 
             assertThat(run(node1).orThrow().out()).endsWith("All nodes run SafeKit 99.\n");

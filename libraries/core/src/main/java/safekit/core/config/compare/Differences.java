@@ -122,7 +122,7 @@ public final class Differences {
         var settings = new TreeSet<String>();
         all.forEach(report -> settings.addAll(report.module().shared().keySet()));
         for (String setting : settings) {
-            // An older version does not report its settings.
+            // A table that is too long lacks the settings.
             List<Report> reporting =
                     all.stream().filter(each -> !each.module().shared().isEmpty()).toList();
             if (setting.equals(SharedSettings.ORDER)

@@ -48,8 +48,8 @@ public final class SharedSettings {
     static final String NO_KEY = "no key of its own";
 
     /**
-     * Reported only for {@code commit="sync"}, so that a node of an older version agrees with one
-     * that has the default. Such a node ignores the attribute, so equal files are not enough.
+     * Reported only for {@code commit="sync"}. Equal files are not enough: a release that ignored
+     * the attribute may have applied them.
      */
     static final String COMMIT = "commit modes";
 

@@ -149,7 +149,7 @@ public final class FilledTemplate {
         return sync ? Rfs.Commit.SYNC : Rfs.Commit.WRITE;
     }
 
-    /** Sets the commit mode. The default is omitted: earlier releases do not know the attribute. */
+    /** Sets the commit mode. The default is omitted. */
     public static String withCommit(String xml, Rfs.Commit commit) {
         MatchResult rfs = rfsTag(xml);
         if (rfs == null) {

@@ -13,8 +13,8 @@ import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Text;
 
 /**
- * Words what a node has found by trying a change. These are warnings, because released versions
- * accept such configurations.
+ * Words what a node has found by trying a change. These are warnings, because the administrator may
+ * accept a risk.
  */
 public record Risks(String file, String node, Language language) {
     private record Words(Text what, Text why, Text hint) {}

@@ -120,7 +120,7 @@ public record NodeReport(
     }
 
     /** Whether safeadmin has yet to restart to run the installed version. */
-    boolean needsRestart() {
+    public boolean needsRestart() {
         return !isUnreachable() && !running.equals(installed);
     }
 

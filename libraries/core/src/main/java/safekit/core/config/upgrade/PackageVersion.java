@@ -8,11 +8,6 @@ final class PackageVersion {
 
     /** Compares two versions; the result is less than zero when {@code one} is older. */
     static int compare(String one, String other) {
-        // Earlier trees of `make dist` have Maven's suffix, which must sort before the release.
-        return compareAsDpkg(one.replace("-SNAPSHOT", "~"), other.replace("-SNAPSHOT", "~"));
-    }
-
-    private static int compareAsDpkg(String one, String other) {
         int i = 0;
         int j = 0;
         while (i < one.length() || j < other.length()) {

@@ -19,6 +19,7 @@ import safekit.core.diagnostics.status.Condition;
  * them those with the fewest primaries.
  */
 public final class Upgrade {
+    private static final String PREVIOUS_RELEASE = "87c1e46d";
     private static final int MAX_STEPS = 10_000;
 
     private final List<NodeReport> nodes;
@@ -58,6 +59,18 @@ public final class Upgrade {
             predicted = Outcome.of(step, predicted);
         }
         throw new IllegalStateException("the plan does not end: " + nodes);
+    }
+
+    /** The refusal for a node that runs a release before the previous one. */
+    public static Step.End skipsRelease(String node) {
+        return new Step.End(
+                Step.Verdict.REFUSED,
+                """
+                SafeKit on %s is too old for a rolling upgrade, which cannot skip a release. Nothing is changed.
+                Either install the previous release (%s) on all nodes and upgrade to it first, or accept an outage:
+                stop safeadmin on all nodes, the secondaries first, start it again on all of them, and run safekit upgrade run.\
+                """
+                        .formatted(node, PREVIOUS_RELEASE));
     }
 
     /** The modules that a plan interrupts. Confirming the plan permits only these interruptions. */

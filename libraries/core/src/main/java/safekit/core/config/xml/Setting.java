@@ -37,7 +37,10 @@ public @interface Setting {
     /** Whether a running module can apply a change. Implied inside a live {@link Child}. */
     boolean live() default false;
 
-    /** Leaves the default out of safeconf.xml, for an attribute that earlier releases lack. */
+    /**
+     * Leaves the default out of safeconf.xml, as for an attribute that the previous release's
+     * module process does not know.
+     */
     boolean omitDefault() default false;
 
     /** The child element that has the attribute, if the record's own element does not. */

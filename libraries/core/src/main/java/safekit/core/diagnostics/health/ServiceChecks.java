@@ -187,10 +187,7 @@ record ServiceChecks(CheckedModule module, NodeFacts reference, List<NodeFacts> 
         log.otherwiseOk(ok);
     }
 
-    /**
-     * The services that the module starts, and the others whose packages all nodes report. An
-     * earlier version of SafeKit reports no packages for those, although they are installed.
-     */
+    /** The services that the module starts, and the others whose packages all nodes report. */
     private List<String> services() {
         Stream<String> others =
                 reference.all(InstalledPackage.class).stream()

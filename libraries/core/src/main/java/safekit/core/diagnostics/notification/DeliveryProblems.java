@@ -54,10 +54,7 @@ public final class DeliveryProblems {
                         Fix.run("rm " + CommandText.shellWord(backup)).when("when.unneeded"));
     }
 
-    /** Older nodes send no codes, but their wording can no longer change. */
     static boolean includes(Problem problem) {
-        return problem.code().is(ProblemCode.Trait.DELIVERY)
-                || (problem.code() == ProblemCode.OTHER
-                        && problem.what().startsWith("Notifications from "));
+        return problem.code().is(ProblemCode.Trait.DELIVERY);
     }
 }

@@ -39,7 +39,7 @@ public final class ProblemCodec {
         for (Fix fix : problem.remedies()) {
             fields.addAll(List.of(fix.when().english(), fix.node(), fix.command()));
         }
-        // Earlier versions would take a third additional field for the end of another remedy.
+        // A reader would take a third additional field for the end of another remedy.
         Suspension suspension = problem.suspension();
         fields.add(suspension == null ? "" : suspension.print());
         fields.add(problem.code() == ProblemCode.OTHER ? "" : TypedField.print(problem));

@@ -140,9 +140,9 @@ final class Absence {
                 : waits.fixedBy(why);
     }
 
-    /** Reports nodes of an older version: they say that they have the module, but not its state. */
-    static void reportLegacyNodes(StatusEvaluator.ModuleView view, List<Problem> found) {
-        for (String node : view.legacy()) {
+    /** Reports the nodes that say that they have the module, but not yet its state. */
+    static void reportUnknownStates(StatusEvaluator.ModuleView view, List<Problem> found) {
+        for (String node : view.unreported()) {
             found.add(ProblemCode.STATE_UNKNOWN.on(node).fixedBy(view.fix(node, "state")));
         }
     }

@@ -24,8 +24,8 @@ import safekit.core.ha.protection.Protection;
  * @param end how the module was stopped
  * @param why the last error of a module that ended by itself; for a waiting module, what keeps it
  *     from running the application; or an empty text
- * @param commit null if the module is stopped, replicates nothing, or runs an older version
- * @param protection null unless the module is a running mirror of a version that reports it
+ * @param commit null if the module is stopped or replicates nothing
+ * @param protection null unless the module is a running mirror
  * @param use by clients, since the nodes of a mirror separated
  */
 public record Condition(
@@ -38,7 +38,7 @@ public record Condition(
         @Nullable CommitState commit,
         @Nullable ProtectionState protection,
         ClientUse use) {
-    // Labels instead of new values of End, which nodes of an earlier version could not parse.
+    // Labels of a stopped module, in place of a rule.
     static final String SHUTDOWN = "shutdown";
     static final String START_REFUSED = "start_refused";
 

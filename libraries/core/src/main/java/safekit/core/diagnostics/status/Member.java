@@ -42,7 +42,7 @@ public record Member(
     /**
      * A module that is configured on the node.
      *
-     * @param condition null when the node does not report it, because its version is older
+     * @param condition null when the node has not published it yet
      * @param peer the other node of a mirror; empty if that is not known
      */
     public record ConfiguredModule(

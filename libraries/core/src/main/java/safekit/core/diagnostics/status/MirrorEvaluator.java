@@ -54,7 +54,7 @@ final class MirrorEvaluator {
             data = withoutPrimary();
             safe = data.endsWith(SAFE);
         }
-        Absence.reportLegacyNodes(view, problems);
+        Absence.reportUnknownStates(view, problems);
         var protection = new ProtectionEvaluator(view.module(), view.conditions());
         if (view.nodes(ProtectionWait::applies).isEmpty()) {
             problems.addAll(protection.problems());
@@ -145,7 +145,7 @@ final class MirrorEvaluator {
         if (!there.isReady()) {
             problems.add(Absence.of(view, primary, Severity.WARNING));
         }
-        if (others.isEmpty() && view.legacy().isEmpty()) {
+        if (others.isEmpty() && view.unreported().isEmpty()) {
             safe = there.is(ModuleState.PRIM) && there.isReady();
             if (!safe) {
                 problems.add(alone(primary));
@@ -215,7 +215,7 @@ final class MirrorEvaluator {
             return "on " + blocked.getFirst();
         }
         List<String> seconds = view.nodes(each -> each.is(ModuleState.SECOND));
-        if (!seconds.isEmpty() && !(view.unreachable().isEmpty() && view.legacy().isEmpty())) {
+        if (!seconds.isEmpty() && !(view.unreachable().isEmpty() && view.unreported().isEmpty())) {
             problems.add(
                     ProblemCode.PRIMARY_UNKNOWN
                             .on(seconds.getFirst())

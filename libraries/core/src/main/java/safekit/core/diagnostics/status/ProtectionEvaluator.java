@@ -26,7 +26,7 @@ public final class ProtectionEvaluator {
     private final String module;
     private final Map<String, ProtectionState> states = new LinkedHashMap<>();
 
-    /** Takes the conditions of the module by node. Stopped and older nodes report no protection. */
+    /** Takes the conditions of the module by node. Stopped nodes report no protection. */
     public ProtectionEvaluator(String module, Map<String, Condition> conditions) {
         this.module = module;
         conditions.forEach((node, condition) -> {

@@ -48,7 +48,7 @@ final class ProtectionWait {
         this.protection = Objects.requireNonNull(condition.protection());
 
         var others = new ArrayList<>(view.conditions().keySet());
-        others.addAll(view.legacy());
+        others.addAll(view.unreported());
         others.remove(node);
         List<String> candidates = others.isEmpty() ? view.unreachable() : others;
         peer = candidates.size() == 1 ? candidates.getFirst() : "";
@@ -133,7 +133,7 @@ final class ProtectionWait {
         var steps = new ArrayList<>(problem.remedies());
         if (isPeerStopped()) {
             steps.add(view.fix(peer, "start"));
-        } else if (peerCondition == null && view.legacy().isEmpty()) {
+        } else if (peerCondition == null && view.unreported().isEmpty()) {
             Fix keep = view.keep(node);
             steps.add(
                     condition.rule().equals(Protection.RESTORED_RULE)

@@ -29,7 +29,7 @@ final class ResyncPercent {
                 module.module(), module.mode(), own.withPercent(percent), module.peer());
     }
 
-    /** A primary of an older version may report the 100 % of its previous resync. */
+    /** 100 % is the figure of a resync that has ended. */
     private static int measured(String module, List<Member> members) {
         return members.stream()
                 .flatMap(member -> member.condition(module).stream())

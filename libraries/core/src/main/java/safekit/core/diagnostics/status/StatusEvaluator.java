@@ -41,7 +41,7 @@ public final class StatusEvaluator {
      *
      * @param conditions the module's condition on each node
      * @param unreachable the nodes of which nothing is known
-     * @param legacy the nodes of an older version, which report no condition
+     * @param unreported the nodes that have the module, but have not published its condition yet
      * @param lacking the nodes that are reachable and do not have the module
      * @param failoverOff for each node that does not take over at present, the reason
      * @param failed the nodes that report a failure of the application
@@ -51,13 +51,13 @@ public final class StatusEvaluator {
             Mode mode,
             Map<String, Condition> conditions,
             List<String> unreachable,
-            List<String> legacy,
+            List<String> unreported,
             List<String> lacking,
             Map<String, Text> failoverOff,
             List<String> failed) {
 
         boolean isComplete() {
-            return unreachable.isEmpty() && legacy.isEmpty();
+            return unreachable.isEmpty() && unreported.isEmpty();
         }
 
         Condition condition(String node) {
@@ -208,8 +208,7 @@ public final class StatusEvaluator {
 
     /**
      * Adds what the nodes report themselves; of identical reports, this node's own is kept. They
-     * are compared by their wording, because an older node reports the same problem without its
-     * code.
+     * are compared by their wording, because a problem may arrive without its code.
      */
     private void reportedProblems() {
         var distinct = new LinkedHashMap<List<String>, Problem>();
@@ -301,7 +300,7 @@ public final class StatusEvaluator {
     private ModuleView view(String module, Mode mode) {
         var conditions = new LinkedHashMap<String, Condition>();
         var unreachable = new ArrayList<String>();
-        var legacy = new ArrayList<String>();
+        var unreported = new ArrayList<String>();
         var lacking = new ArrayList<String>();
         var failoverOff = new TreeMap<String, Text>();
         var peers = new ArrayList<String>();
@@ -320,7 +319,7 @@ public final class StatusEvaluator {
                 if (known.module().equals(module) && condition != null) {
                     conditions.put(member.node(), condition);
                 } else if (known.module().equals(module)) {
-                    legacy.add(member.node());
+                    unreported.add(member.node());
                 }
             }
         }
@@ -348,7 +347,7 @@ public final class StatusEvaluator {
                         .map(Member::node)
                         .toList();
         return new ModuleView(
-                module, mode, conditions, unreachable, legacy, lacking, failoverOff, failed);
+                module, mode, conditions, unreachable, unreported, lacking, failoverOff, failed);
     }
 
     /** A drained node reports that itself, with the command that starts its modules again. */
@@ -367,7 +366,7 @@ public final class StatusEvaluator {
         boolean ordered =
                 view.conditions().values().stream()
                         .allMatch(each -> Absence.isIntended(each.end()));
-        boolean down = serving.isEmpty() && !ordered && view.legacy().isEmpty();
+        boolean down = serving.isEmpty() && !ordered && view.unreported().isEmpty();
         for (String node : view.conditions().keySet()) {
             boolean stopped = view.condition(node).end() == Condition.End.ORDERED;
             boolean drained = stopped && isDrained(node) && !serving.isEmpty();
@@ -375,7 +374,7 @@ public final class StatusEvaluator {
                 found.add(Absence.of(view, node, down ? Severity.CRITICAL : Severity.WARNING));
             }
         }
-        Absence.reportLegacyNodes(view, found);
+        Absence.reportUnknownStates(view, found);
         boolean known = view.isComplete();
         var line =
                 new Verdict.Line(view.module(), view.mode(), serving, known, "-", true, null, null);

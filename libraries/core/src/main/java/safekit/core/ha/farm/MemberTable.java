@@ -12,7 +12,7 @@ import safekit.core.diagnostics.problem.Problem;
  *
  * @param behind the running modules that do not use this cluster configuration yet
  * @param peers the cluster index of each mirror's other node, if known
- * @param installed the ids of all installed modules, configured or not; older versions send none
+ * @param installed the ids of all installed modules, configured or not
  * @param conditions each module's {@link safekit.core.diagnostics.status.Condition} as text
  * @param configVersions the number of each module's last configuration that was distributed to
  *     several nodes, as in {@link safekit.core.config.delivery.Held}
@@ -96,8 +96,8 @@ public record MemberTable(
      * @param date when it was last configured, in seconds since 1970
      * @param signature of its last configuration, 64 lowercase hexadecimal digits
      * @param shared the settings that all nodes of the module must agree on; {@link
-     *     safekit.core.config.compare.SharedSettings} has their names. A node of an older version
-     *     sends none
+     *     safekit.core.config.compare.SharedSettings} has their names. A table that is too long has
+     *     none
      */
     public record Module(
             String name,

@@ -97,7 +97,7 @@ final class ArbiterLockState extends Component {
 
     // ---- restored disks
 
-    /** An arbiter of an older release does not count steps. */
+    /** Only once the arbiter has stored the steps of this node. */
     boolean detectsRestoredDisks() {
         return settings().protection().isArbiter() && lock.knownSteps() != 0;
     }

@@ -128,7 +128,7 @@ final class ProtectionAgreement extends Component {
         StoredProtection own = stored();
         StoredProtection peer = heartbeat.generation().protection();
         if (!peer.isKnown()) {
-            confirm(); // An older release does not report its protection.
+            confirm(); // The peer's record is new, or from before its upgrade.
         } else if (peer.id() != own.id()) {
             // Both can be confirmed and differ after an upgrade, or with a restored disk.
             if (own.confirmed() && peer.confirmed()) {

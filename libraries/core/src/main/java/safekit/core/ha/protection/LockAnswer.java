@@ -8,7 +8,7 @@ package safekit.core.ha.protection;
  * @param own whether the node that gets the answer holds the lock
  * @param peer whether the other node does
  * @param highest the highest number of this node that the arbiter has stored
- * @param steps the most steps of this node that the arbiter knows of; 0 from an older release
+ * @param steps the most steps of this node that the arbiter knows of
  */
 public record LockAnswer(long epoch, long request, Hold own, Hold peer, long highest, long steps) {
     public static final String FREE = "free";

@@ -24,7 +24,7 @@ public record LockRequest(Type type, int node, long number, long epoch, Steps st
      *     or was forced since its process started
      */
     public record Steps(long own, long peer, boolean verified) {
-        /** What an older release reports. */
+        /** Those of a node that has no data yet. */
         public static final Steps NONE = new Steps(0, 0, false);
     }
 

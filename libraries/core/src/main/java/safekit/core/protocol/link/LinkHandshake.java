@@ -15,16 +15,16 @@ import safekit.core.protocol.wire.Hello;
  * yet: only a holder of the cluster key can read or write the messages that follow, because their
  * key depends on the cluster's key and on both handshakes.
  *
- * @param version the version of the writer
- * @param oldest the oldest version that the writer understands
+ * @param level the writer's protocol level, which says what it can be asked
+ * @param oldest the lowest level that the writer works with
  * @param key the public id of the writer's cluster key
  * @param share its X25519 public key for this connection
  */
-public record LinkHandshake(int version, int oldest, int key, Bytes share) {
-    /** The version that this code writes. */
-    public static final int VERSION = 1;
+public record LinkHandshake(int level, int oldest, int key, Bytes share) {
+    /** The protocol level of this release. */
+    public static final int LEVEL = 2;
 
-    /** The oldest version that this code reads. */
+    /** The level of the previous release, which is the lowest that this one works with. */
     public static final int OLDEST = 1;
 
     /** The size of a handshake in bytes. */
@@ -34,13 +34,13 @@ public record LinkHandshake(int version, int oldest, int key, Bytes share) {
 
     /** A handshake of our version. */
     public static LinkHandshake ours(int key, Bytes share) {
-        return new LinkHandshake(VERSION, OLDEST, key, share);
+        return new LinkHandshake(LEVEL, OLDEST, key, share);
     }
 
     /** The {@link #SIZE} bytes of this handshake. */
     public byte[] bytes() {
         var buffer = ByteBuffer.allocate(SIZE);
-        new Writer(buffer).i32(MAGIC).u16(version).u16(oldest).i32(key).raw(share.toArray());
+        new Writer(buffer).i32(MAGIC).u16(level).u16(oldest).i32(key).raw(share.toArray());
         return buffer.array();
     }
 
@@ -55,16 +55,16 @@ public record LinkHandshake(int version, int oldest, int key, Bytes share) {
         if (in.i32("magic") != MAGIC) {
             throw new Refused(Refusal.Reason.NOT_OURS, "the remote program is not a safeadmin");
         }
-        int version = in.u16("version");
-        int oldest = in.u16("oldest version understood");
-        if (version < OLDEST) {
+        int level = in.u16("level");
+        int oldest = in.u16("oldest level understood");
+        if (level < OLDEST) {
             throw Mismatch.safeadminTooOld();
         }
-        if (oldest > VERSION) {
+        if (oldest > LEVEL) {
             throw Mismatch.safeadminTooNew();
         }
         int key = in.i32("key");
         return new LinkHandshake(
-                version, oldest, key, Bytes.copyOf(in.exactly("share", Hello.SHARE)));
+                level, oldest, key, Bytes.copyOf(in.exactly("share", Hello.SHARE)));
     }
 }

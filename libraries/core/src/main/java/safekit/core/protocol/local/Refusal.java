@@ -1,11 +1,10 @@
 package safekit.core.protocol.local;
 
 /**
- * Refusals that a caller has to recognize. An answer has only an exit code and output, and released
- * versions send and expect these markers, so they are a part of the protocol and must not change.
+ * Refusals that a caller has to recognize. An answer has only an exit code and output, so these
+ * markers are a part of the protocol.
  */
 public enum Refusal {
-    UNKNOWN_OPERATION("%s is not available in this version"),
     UNKNOWN_RESOURCE("no resource %s");
 
     private final String form;

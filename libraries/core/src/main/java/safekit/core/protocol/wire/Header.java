@@ -46,14 +46,11 @@ public record Header(
     /** The version that this code writes, except for kinds of message that have a newer one. */
     public static final int VERSION = 1;
 
-    /** The first version of heartbeats whose writer seals its status for a rival. */
-    static final int WITH_RIVAL_KEY = 3;
-
     /** The version of messages with a generation record. It added the witness and the use. */
     public static final int NEWEST = 5;
 
-    /** The oldest version that this code reads. */
-    public static final int OLDEST = 1;
+    /** The previous release's version of those messages, and the oldest that this code reads. */
+    public static final int PREVIOUS = 4;
 
     /** The size of the header in bytes. */
     public static final int SIZE = 64;
@@ -64,14 +61,9 @@ public record Header(
     /** A header of our version. */
     public static Header ours(
             Identity from, Kind kind, int channel, long incarnation, long sequence) {
-        int version =
-                switch (kind) {
-                    case BEAT, RIVAL, STREAM -> NEWEST;
-                    default -> VERSION;
-                };
         return new Header(
-                version,
-                OLDEST,
+                hasGeneration(kind) ? NEWEST : VERSION,
+                oldest(kind),
                 false,
                 kind,
                 channel,
@@ -83,6 +75,14 @@ public record Header(
                 0,
                 0,
                 sequence);
+    }
+
+    private static boolean hasGeneration(Kind kind) {
+        return kind == Kind.BEAT || kind == Kind.RIVAL || kind == Kind.STREAM;
+    }
+
+    private static int oldest(Kind kind) {
+        return hasGeneration(kind) ? PREVIOUS : VERSION;
     }
 
     /** The same header in a session. */
@@ -152,9 +152,6 @@ public record Header(
         }
         int version = in.u16("version");
         int oldest = in.u16("oldest version understood");
-        if (version < OLDEST) {
-            throw Mismatch.protocolTooOld(version, OLDEST);
-        }
         if (oldest > NEWEST) {
             throw Mismatch.protocolTooNew(version, oldest, NEWEST);
         }
@@ -178,6 +175,9 @@ public record Header(
                         in.u64("session"),
                         in.u64("data id"),
                         in.positive64("sequence"));
+        if (version < oldest(header.kind)) {
+            throw Mismatch.protocolTooOld(version, oldest(header.kind));
+        }
         in.part("fields of a newer header", size - SIZE);
         return header;
     }

@@ -1,11 +1,8 @@
 package safekit.core.protocol.wire;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import safekit.core.protocol.bytes.Bytes;
-import safekit.core.protocol.bytes.Reader;
-import safekit.core.protocol.bytes.Refused;
 
 /**
  * How the status for a rival is protected (docs/protocol/heartbeat.md). Rivals have different keys
@@ -15,7 +12,7 @@ public sealed interface RivalKey {
     /** The node was never paired, so it has no rival: no status is sent or accepted. */
     record None() implements RivalKey {}
 
-    /** The nodes were last paired without a key, or one ran a release that cannot seal a status. */
+    /** The nodes were last paired without a key. */
     record Clear() implements RivalKey {}
 
     /**
@@ -32,15 +29,5 @@ public sealed interface RivalKey {
     static RivalKey derivedFrom(@Nullable ClusterKey key) {
         byte[] label = "safekit rival 1".getBytes(StandardCharsets.US_ASCII);
         return key == null ? new Clear() : new Secret(Bytes.copyOf(key.mac(label)));
-    }
-
-    /**
-     * This key if the sender of a heartbeat can use it, else {@link Clear}.
-     *
-     * @param heartbeat a datagram that has been authenticated; its position does not move
-     */
-    default RivalKey sharedWithSenderOf(ByteBuffer heartbeat) throws Refused {
-        int version = Header.read(new Reader(heartbeat, false)).version();
-        return version >= Header.WITH_RIVAL_KEY ? this : new Clear();
     }
 }

@@ -74,7 +74,7 @@ public sealed interface Signal
      * @param number identifies the request
      */
     record Verify(long number) implements Signal {
-        /** This bit of the number asks for a low rate. Earlier versions compare at full speed. */
+        /** This bit of the number asks for a low rate. */
         public static final long SLOW = 1L << 62;
     }
 

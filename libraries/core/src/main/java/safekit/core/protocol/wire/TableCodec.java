@@ -20,6 +20,7 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.ProblemCodec;
 import safekit.core.ha.farm.MemberTable;
 import safekit.core.protocol.bytes.Bytes;
+import safekit.core.protocol.bytes.Mismatch;
 import safekit.core.protocol.bytes.Reader;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.bytes.Writer;
@@ -29,23 +30,8 @@ import safekit.core.protocol.bytes.Writer;
  * table is cut into parts that fit into a datagram (docs/protocol/membership.md).
  */
 public final class TableCodec {
-    /**
-     * The version of the table. A reader of version 1 skips the fields that were added after its
-     * own.
-     */
+    /** The version of the table. A reader skips the fields that a later version has added. */
     private static final int VERSION = 6;
-
-    /** The version since which nodes report the state of their modules. */
-    private static final int WITH_CONDITIONS = 3;
-
-    /** The version since which nodes report configuration versions. */
-    private static final int WITH_CONFIG_VERSIONS = 4;
-
-    /** The version since which nodes report their problems. */
-    private static final int WITH_PROBLEMS = 5;
-
-    /** The version since which nodes announce maintenance. */
-    private static final int WITH_MAINTENANCE = 6;
 
     private static final int ANNOUNCEMENT = 1300;
 
@@ -282,6 +268,9 @@ public final class TableCodec {
         // The node that relays the table may have an older version than the one that wrote it, so
         // the table has its own version.
         int version = new Reader(all, false).u16("version");
+        if (version < VERSION) {
+            throw Mismatch.protocolTooOld(version, VERSION);
+        }
         var in = new Reader(all, version > VERSION);
         int _ = in.u16("version");
         var confinfo = new MemberTable.Confinfo(node, signature(in), date(in), in.flag("lock"));
@@ -290,7 +279,7 @@ public final class TableCodec {
         var behind = new HashSet<String>();
         var peers = new HashMap<String, Integer>();
         for (int i = 0; i < count; i++) {
-            modules.add(module(in.block("module", Short.MAX_VALUE), version, behind, peers));
+            modules.add(module(in.block("module", Short.MAX_VALUE), behind, peers));
         }
         var table =
                 new MemberTable(
@@ -298,11 +287,11 @@ public final class TableCodec {
                         modules,
                         behind,
                         peers,
-                        version < 2 ? Map.of() : installed(in),
-                        version < WITH_CONDITIONS ? Map.of() : conditions(in),
-                        version < WITH_CONFIG_VERSIONS ? Map.of() : configVersions(in),
-                        version < WITH_PROBLEMS ? List.of() : problems(in),
-                        version < WITH_MAINTENANCE ? Map.of() : maintenance(in));
+                        installed(in),
+                        conditions(in),
+                        configVersions(in),
+                        problems(in),
+                        maintenance(in));
         in.end("table");
         return table;
     }
@@ -342,7 +331,7 @@ public final class TableCodec {
     }
 
     private static MemberTable.Module module(
-            Reader in, int version, Set<String> behind, Map<String, Integer> peers) throws Refused {
+            Reader in, Set<String> behind, Map<String, Integer> peers) throws Refused {
         String name = moduleName(in);
         Mode mode = in.oneOf("mode", Mode.values());
         int id = in.u16("module id");
@@ -351,11 +340,11 @@ public final class TableCodec {
         if (in.flag("behind")) {
             behind.add(name);
         }
-        int peer = version < 2 ? NO_PEER : in.u8("peer") - 1;
+        int peer = in.u8("peer") - 1;
         if (peer != NO_PEER) {
             peers.put(name, peer);
         }
-        Map<String, String> shared = version < 2 ? Map.of() : settings(in);
+        Map<String, String> shared = settings(in);
         var module = new MemberTable.Module(name, mode, id, date, signature, shared);
         in.end("module");
         return module;

@@ -64,7 +64,7 @@ class DifferencesTest {
     }
 
     @Test
-    void the_default_commit_mode_is_not_reported_so_older_versions_agree_with_it() {
+    void the_default_commit_mode_is_not_reported() {
         assertThat(withRfs("commit='write'"))
                 .containsOnlyKeys("key", "heartbeats", "replicated directories");
     }
@@ -133,7 +133,7 @@ class DifferencesTest {
     }
 
     @Test
-    void an_older_node_tells_only_that_something_differs() {
+    void a_table_without_settings_tells_only_that_something_differs() {
         var old = new MemberTable.Module("web", Mode.MIRROR, 1, 3, "cd".repeat(32));
         List<Difference> found =
                 Differences.between(

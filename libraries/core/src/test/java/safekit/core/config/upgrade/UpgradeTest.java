@@ -215,7 +215,6 @@ class UpgradeTest {
     void versions_are_compared_as_dpkg_does() {
         List<String> sorted =
                 List.of(
-                        "1.0-SNAPSHOT",
                         "1.0~1.a",
                         "1.0~1.b",
                         "1.0~2.a",

@@ -292,7 +292,7 @@ class HealthCheckTest {
     @Test
     void an_older_peer_is_a_warning_and_a_dead_one_an_error() {
         assertThat(findings(primary(), silent("node2", Fact.Cause.OLD_VERSION)))
-                .startsWith("WARN node2 runs a version of SafeKit without the health check");
+                .startsWith("WARN node2 runs a version of SafeKit that is too old");
         assertThat(findings(primary(), silent("node2", Fact.Cause.OFFLINE)))
                 .startsWith("ERROR node2 is unreachable");
     }

@@ -32,7 +32,7 @@ class ProblemCodecTest {
     }
 
     @Test
-    void an_older_node_finds_its_fields_and_no_further_remedy() {
+    void the_fields_keep_their_places() {
         assertThat(ProblemCodec.print(SENT).split("\t", -1))
                 .hasSize(10)
                 .startsWith(
@@ -48,7 +48,7 @@ class ProblemCodecTest {
     }
 
     @Test
-    void the_line_of_an_older_node_keeps_its_meaning() {
+    void a_line_without_a_code_keeps_its_meaning() {
         Problem problem =
                 parse("DOWN\tNOT_SERVING\tdb\tredis is down on {node}\t\tFirst\t\tdmesg")
                         .reportedBy("node2");

@@ -243,7 +243,7 @@ class StatusEvaluatorTest {
     }
 
     @Test
-    void a_node_of_an_older_version_does_not_tell() {
+    void a_node_may_not_have_published_its_state_yet() {
         var old =
                 new Member(
                         "node2", "", List.of(new Member.ConfiguredModule("db", Mode.MIRROR, null)));

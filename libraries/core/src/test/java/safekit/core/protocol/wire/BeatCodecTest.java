@@ -214,21 +214,12 @@ class BeatCodecTest {
     }
 
     @Test
-    void a_beat_of_version_1_is_understood() throws Refused {
-        Heartbeat heartbeat =
-                Samples.heartbeat(Samples.golden(), 0, SPEAKER, GenerationSamples.first());
-        assertThat(open(Golden.written("beat-clear-1"), Seals.none())).isEqualTo(heartbeat);
+    void a_beat_from_before_the_previous_release_is_refused() {
+        refused(Golden.written("beat-clear-3"), Seals.none(), Reason.TOO_OLD);
     }
 
     @Test
-    void a_beat_of_version_3_is_understood() throws Refused {
-        Heartbeat heartbeat =
-                Samples.heartbeat(Samples.golden(), 0, SPEAKER, GenerationSamples.second());
-        assertThat(open(Golden.written("beat-clear-3"), Seals.none())).isEqualTo(heartbeat);
-    }
-
-    @Test
-    void a_beat_from_before_the_witness_is_read_whole() throws Refused {
+    void a_beat_of_the_previous_release_is_read_whole() throws Refused {
         Heartbeat heartbeat =
                 Samples.heartbeat(Samples.golden(), 0, SPEAKER, GenerationSamples.third());
         assertThat(open(Golden.written("beat-clear-4"), Seals.none())).isEqualTo(heartbeat);

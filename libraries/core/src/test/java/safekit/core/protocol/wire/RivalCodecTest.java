@@ -72,16 +72,6 @@ class RivalCodecTest {
     }
 
     @Test
-    void a_peer_of_version_2_sends_and_gets_it_in_the_clear() throws Refused {
-        assertThat(KEY.sharedWithSenderOf(ByteBuffer.wrap(Golden.written("beat-sealed-2"))))
-                .isEqualTo(CLEAR);
-        assertThat(KEY.sharedWithSenderOf(ByteBuffer.wrap(Golden.written("beat-sealed"))))
-                .isEqualTo(KEY);
-        assertThat(open(Golden.written("rival-clear-2"), ME, CLEAR))
-                .isEqualTo(Samples.heartbeat(Samples.golden(), 0, 7, GenerationSamples.second()));
-    }
-
-    @Test
     void it_is_no_heartbeat_even_for_a_node_without_a_key() {
         var in = ByteBuffer.wrap(bytes(CLEAR, 1));
         assertThatThrownBy(() -> HeartbeatCodec.open(in, ME, Seals.none(), new ReplayWindow()))

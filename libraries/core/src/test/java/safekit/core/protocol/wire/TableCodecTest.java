@@ -214,19 +214,11 @@ class TableCodecTest {
                 "node1", List.of(open(ByteBuffer.wrap(old), Seals.none()).content()));
     }
 
-    /**
-     * Version 1 did not include the other node of a mirror, and before 4 there were no numbers of
-     * configurations.
-     */
     @Test
-    void tables_of_earlier_versions_are_read() throws Refused, IOException {
-        assertThat(stored("table-4.hex")).isEqualTo(table(new Random(5), 2));
-        MemberTable table = table(new Random(5), 2).withConfigVersions(Map.of());
-        assertThat(stored("table-3.hex")).isEqualTo(table);
-        assertThat(stored("table-1.hex"))
-                .isEqualTo(
-                        MemberTable.of(table.confinfo(), table.modules(), Map.of(), Map.of())
-                                .withState(table.behind(), Map.of(), List.of(), Map.of()));
+    void a_table_from_before_the_previous_release_is_refused() {
+        assertThatThrownBy(() -> stored("table-4.hex"))
+                .isInstanceOf(Refused.class)
+                .hasMessageContaining("upgrade that node");
     }
 
     @Test

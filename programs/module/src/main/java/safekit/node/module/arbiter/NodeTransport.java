@@ -13,7 +13,6 @@ import safekit.core.ha.protection.LockRequest;
 import safekit.core.protocol.bytes.Refusal.Reason;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.core.protocol.local.Refusal;
 import safekit.node.local.LinkConnection;
 
 /**
@@ -86,11 +85,7 @@ public final class NodeTransport implements Transport {
                 connection.ask(
                         request, part -> (part.stream() == 1 ? out : errors).append(part.text()));
         if (code != 0) {
-            String reason = errors.toString().strip().replaceFirst("^Error: ", "");
-            throw new IOException(
-                    Refusal.UNKNOWN_OPERATION.isIn(reason)
-                            ? "its release of SafeKit cannot be an arbiter: upgrade it"
-                            : reason);
+            throw new IOException(errors.toString().strip().replaceFirst("^Error: ", ""));
         }
         LockAnswer answer = LockReply.parse(out.toString());
         if (answer == null) {

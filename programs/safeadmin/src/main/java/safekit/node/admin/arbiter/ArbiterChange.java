@@ -43,7 +43,7 @@ public record ArbiterChange(DaemonContext context, Buckets buckets) {
         boolean isNew = before == null || !before.name().equals(arbiter);
         if (bucket == null) {
             BucketArguments.warnIgnored(call);
-            check.requireSupport(List.of(arbiter));
+            check.requireReachable(List.of(arbiter));
         } else if (!isNew) {
             NodeSession.Opener sessions = context.client().sessions(call);
             buckets.prepare(mirror.name(), bucket, false, mirror.pair(), sessions, call);
@@ -54,7 +54,7 @@ public record ArbiterChange(DaemonContext context, Buckets buckets) {
             return;
         }
         mirror.requireChangeable("arbiter", call);
-        check.requireSupport(mirror.pair());
+        check.requireReachable(mirror.pair());
         if (isNew) {
             prepare(arbiter, mirror.name(), mirror.pair(), call);
         }

@@ -32,7 +32,6 @@ public record ArbiterFeature(ArbiterChange changes, ProblemBoard board) implemen
         handlers.addAction(WitnessOperations.ADD, witnesses::add);
         handlers.addAction(WitnessOperations.REMOVE, witnesses::remove);
         handlers.add(WitnessOperations.TRIAL, WitnessTrial::runHere);
-        handlers.addAction(WitnessOperations.PROBE, _ -> {});
     }
 
     @Override

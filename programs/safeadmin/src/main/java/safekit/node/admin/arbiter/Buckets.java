@@ -15,7 +15,6 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.ArbiterOperations;
 import safekit.core.base.BucketUrl;
 import safekit.core.diagnostics.notification.SharedTargets;
-import safekit.core.protocol.local.Refusal;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.platform.link.NodeSession;
 import safekit.node.admin.platform.operation.BucketArguments;
@@ -104,14 +103,12 @@ public record Buckets(Home home, SharedEntries entries) {
         try {
             return TrialPeer.open(node, sessions.open(node), trial.scratch(), call);
         } catch (CommandFailed e) {
-            boolean isOlder = Refusal.UNKNOWN_OPERATION.isIn(e.sentence());
-            if (isOlder ? trial.needsUnquotedEtags() : isNew) {
+            if (isNew) {
                 throw cannotUse(node, trial.scratch().url(), e);
             }
             call.warn(
-                    "Warning: the store was tested from this node only, so a store with several active sites would not be detected. Repeat this command when %s %s"
-                            .formatted(
-                                    node, isOlder ? "has been upgraded" : "can reach the store"));
+                    "Warning: the store was tested from this node only, so a store with several active sites would not be detected. Repeat this command when %s can reach the store"
+                            .formatted(node));
             return null;
         }
     }
@@ -147,10 +144,7 @@ public record Buckets(Home home, SharedEntries entries) {
 
     private static CommandFailed cannotUse(String node, BucketUrl url, CommandFailed cause) {
         return new CommandFailed(Code.FAILED, "%s cannot use %s".formatted(node, url))
-                .because(
-                        Refusal.UNKNOWN_OPERATION.isIn(cause.sentence())
-                                ? "it runs an older SafeKit release: upgrade it first"
-                                : cause.sentence());
+                .because(cause.sentence());
     }
 
     /** Removes the module's credentials, except those for this arbiter. */

@@ -24,11 +24,9 @@ import safekit.core.config.init.SegmentSurvey;
 import safekit.core.config.init.TypedAnswers.VirtualIp;
 import safekit.core.config.module.address.LocalAddress;
 import safekit.core.config.module.network.WitnessConfig;
-import safekit.core.protocol.local.Refusal;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.net.MacAddress;
 import safekit.linux.net.SegmentTrial;
-import safekit.node.admin.platform.link.InvitedNode;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.link.NodeSession;
 import safekit.node.admin.platform.operation.Call;
@@ -124,14 +122,7 @@ public record WitnessTrial(Side own, Side peer, List<String> witnesses, String v
                             .call(NodeClient.request(question));
             return Json.read(SegmentReport.class, json).survey().named(side.name());
         } catch (CommandFailed failed) {
-            boolean isOlder =
-                    Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())
-                            || InvitedNode.isTooEarly(failed);
-            return SegmentSurvey.failed(
-                    side.name(),
-                    isOlder
-                            ? "it runs an older SafeKit release, so upgrade it first"
-                            : failed.sentence());
+            return SegmentSurvey.failed(side.name(), failed.sentence());
         } catch (IOException lost) {
             return SegmentSurvey.failed(side.name(), String.valueOf(lost.getMessage()));
         }

@@ -44,13 +44,13 @@ record FreezeHandlers(Mirrors mirrors) {
                 BackupRequests.State.ENDED,
                 call,
                 "the backup was aborted, so its copy must not be used");
-        String unread = askIfKnown(call, BackupRequests.UNREAD);
+        String unread = askForWarning(call, BackupRequests.UNREAD);
         if (!unread.isEmpty()) {
             call.warnWithLabel(
                     "the command has not read the snapshot of %s. If it should have, name that directory itself, and start its container within the command"
                             .formatted(unread));
         }
-        String program = askIfKnown(call, BackupRequests.SPOOLED);
+        String program = askForWarning(call, BackupRequests.SPOOLED);
         if (!program.isEmpty()) {
             call.warnWithLabel(
                     "%s stays on one file system, so it could not read the snapshot. It took a temporary copy of the files or a spool of the changes, and either can run out of space. The backup is consistent. To use the snapshot instead, add %s to the paths of %s"
@@ -61,8 +61,8 @@ record FreezeHandlers(Mirrors mirrors) {
         }
     }
 
-    /** The process of an older release refuses requests that it does not know. */
-    private String askIfKnown(Call call, String request) throws IOException, CommandFailed {
+    /** Empty if the process refuses: the answer only adds a warning to a finished backup. */
+    private String askForWarning(Call call, String request) throws IOException, CommandFailed {
         var answer = mirrors.context().calls().call(mirrors.home(call.module()).name(), request);
         return answer.code() == 0 ? answer.output().strip() : "";
     }

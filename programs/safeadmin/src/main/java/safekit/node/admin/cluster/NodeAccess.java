@@ -27,6 +27,7 @@ import safekit.linux.file.DurableFile;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Repair;
 import safekit.node.admin.platform.link.NodeNames;
+import safekit.node.admin.platform.link.NodeSession;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.cluster.Cluster;
@@ -223,6 +224,12 @@ record NodeAccess(
     private void distribute(String node, Access access, String lock, Call call)
             throws IOException, CommandFailed {
         Cluster now = context.cluster().required();
+        for (var table : context.members().others()) {
+            String other = table.confinfo().node();
+            if (!context.client().supports(other, ClusterOperations.RESTRICT)) {
+                throw NodeSession.previousRelease(other, "restricted nodes");
+            }
+        }
         var reports = new CollectedReports();
         Call quiet =
                 call.nested(

@@ -55,7 +55,7 @@ record ConfigHandlers(
             call.warnIgnored("with --force", ModuleOperations.STRICT);
         }
         deliveries.beforeLocalChange(module);
-        boolean isStrict = ModuleOperations.isStrict(call.arguments());
+        boolean isStrict = !call.has(ModuleOperations.FORCE);
         var request =
                 ConfigRequest.local(module, call.author(), call.environment(), peer, isStrict);
         configurator.configure(request, call);

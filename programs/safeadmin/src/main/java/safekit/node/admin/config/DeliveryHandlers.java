@@ -80,7 +80,7 @@ record DeliveryHandlers(DaemonContext context, DeliveryReceiver receiver) {
                 new Reservation(
                         call.get(DELIVERY),
                         call.author(),
-                        call.find(DeliveryOperations.SENDER),
+                        call.text(DeliveryOperations.SENDER),
                         call.has(DeliveryOperations.MISSED));
         return receiver.begin(reservation, step(call));
     }

@@ -16,10 +16,7 @@ import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 
-/**
- * Starts and stops a module on all its nodes, in the order of a {@link ControlPlan}. It uses only
- * commands that nodes of earlier versions have too.
- */
+/** Starts and stops a module on all its nodes, in the order of a {@link ControlPlan}. */
 public record AllNodesHandlers(DaemonContext context) {
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(500);

@@ -25,7 +25,6 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.health.Fact;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
-import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.core.replication.coverage.StandbyDifferences;
 import safekit.core.replication.coverage.WrittenFile;
@@ -198,11 +197,10 @@ public final class ComparisonMonitor {
             String cause = e instanceof CommandFailed failed ? failed.sentence() : e.toString();
             LOG.log(WARNING, "{0} cannot be compared with its standby: {1}", module, cause);
             // A single failure is usually a change of roles, or a peer that has just gone.
-            boolean isOlder = Refusal.UNKNOWN_OPERATION.isIn(cause);
-            boolean counts = watch.hasFailed && !isOlder;
-            watch.failure = counts ? List.of(failure(SUBJECT, cause).in(module)) : List.of();
+            watch.failure =
+                    watch.hasFailed ? List.of(failure(SUBJECT, cause).in(module)) : List.of();
             watch.hasFailed = true;
-            watch.nextSurvey = isOlder ? watch.nextSurvey : Deadline.after(GRACE);
+            watch.nextSurvey = Deadline.after(GRACE);
             watch.nextRecheck = Deadline.after(GRACE);
         }
     }

@@ -171,8 +171,7 @@ public record NodeFiles(MountTable mounts) {
         }
         var differing = new ArrayList<Fact.LeftBehind>();
         var examples = new HashMap<String, String>();
-        for (String sample :
-                standby.differingIfKnown(peer, List.copyOf(bySample.keySet())).orElse(List.of())) {
+        for (String sample : standby.differingOrFail(peer, List.copyOf(bySample.keySet()))) {
             Fact.LeftBehind place = Objects.requireNonNull(bySample.get(sample));
             if (examples.putIfAbsent(place.path(), sample) == null) {
                 differing.add(place);

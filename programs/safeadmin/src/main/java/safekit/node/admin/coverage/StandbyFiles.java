@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Gatherers;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.ServiceOperations;
@@ -17,7 +16,6 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.linux.file.FileTree;
 import safekit.linux.file.PinnedPath;
 import safekit.node.admin.platform.DaemonContext;
-import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.module.EditableFiles;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.PathAccount;
@@ -76,11 +74,10 @@ public record StandbyFiles(DaemonContext context) {
         return found;
     }
 
-    /** The same, or empty if the peer's release cannot compare files. */
-    public Optional<List<String>> differingIfKnown(String peer, List<String> items)
-            throws IOException {
+    /** The same for callers that handle only an {@link IOException}. */
+    public List<String> differingOrFail(String peer, List<String> items) throws IOException {
         try {
-            return NodeClient.ifKnown(() -> differing(peer, items));
+            return differing(peer, items);
         } catch (CommandFailed failed) {
             throw new IOException(failed.sentence(), failed);
         }

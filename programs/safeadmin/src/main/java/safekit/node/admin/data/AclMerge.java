@@ -115,21 +115,27 @@ final class AclMerge implements ProblemBoard.Source, AutoCloseable {
         LOG.log(INFO, "the ACLs of {0} are merged", module.name());
     }
 
-    /** A secondary or a replica of an earlier release would drop the ACLs that it receives. */
+    /** A secondary or a replica of protocol level 1 would drop the ACLs that it receives. */
     private boolean areUpgraded(ModuleHome module, String peer) throws IOException, CommandFailed {
-        var probe = MERGE_ACLS.forModule(module.name());
         for (var table : context.nodes().tables()) {
             String node = table.confinfo().node();
             try {
-                if (!node.equals(peer)
-                        && !context.client().runIfKnown(node, probe, PROBE_TIMEOUT)) {
+                if (!node.equals(peer) && !mayBegin(module, node)) {
                     return false;
                 }
             } catch (IOException | CommandFailed _) {
                 // It is down, or does not have the module. The pair does not wait for it.
             }
         }
-        return context.client().runIfKnown(peer, probe, PROBE_TIMEOUT);
+        return mayBegin(module, peer);
+    }
+
+    private boolean mayBegin(ModuleHome module, String node) throws IOException, CommandFailed {
+        if (!context.client().supports(node, MERGE_ACLS)) {
+            return false;
+        }
+        String _ = context.client().run(node, MERGE_ACLS.forModule(module.name()), PROBE_TIMEOUT);
+        return true;
     }
 
     private void send(ModuleHome module, List<FileAcls> files, String primary)

@@ -151,7 +151,6 @@ record ComparisonHandlers(DaemonContext context, ProblemBoard board) {
         throw new CommandFailed(Code.CANCELLED, "the wait was cancelled");
     }
 
-    /** A module process of an earlier version refuses this question, so there is no progress. */
     private void reportProgress(String module, Call call) throws IOException, CommandFailed {
         ModuleReply reply = context.calls().call(module, "data-page", "RFSVERIFY_PROGRESS", "0");
         if (reply.code() == 0) {

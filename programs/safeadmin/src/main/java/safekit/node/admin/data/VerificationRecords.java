@@ -63,8 +63,7 @@ final class VerificationRecords implements ProblemBoard.Source {
                         .with(ReplicationOperations.DIFFERENCES, text.isEmpty() ? null : text);
         for (String node : context.nodes().of(context.configured(call))) {
             try {
-                // An earlier version keeps no record.
-                boolean _ = context.client().runIfKnown(node, request, TIMEOUT);
+                String _ = context.client().run(node, request, TIMEOUT);
             } catch (IOException | CommandFailed e) {
                 call.warn(
                         "Note: %s has not stored this result: %s".formatted(node, e.getMessage()));

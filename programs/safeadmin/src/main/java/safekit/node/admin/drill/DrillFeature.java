@@ -182,9 +182,6 @@ public final class DrillFeature implements Feature {
             require(
                     port == null && !call.has(DrillOperations.LOSS),
                     "--isolated cannot be combined with --port or --lose-primary");
-            require(
-                    !call.has(DrillOperations.YES),
-                    "an isolated drill needs no consent: omit yes, with which an older release would run a failover drill");
             return;
         }
         require(

@@ -13,9 +13,7 @@ import safekit.api.Done;
 import safekit.api.Operation;
 import safekit.api.catalog.DrillOperations;
 import safekit.api.drill.DrillReply;
-import safekit.core.ha.drill.DrillRefusals;
 import safekit.core.ha.drill.DrillView;
-import safekit.core.protocol.local.Refusal;
 import safekit.node.admin.drill.DrillAgent.Task;
 import safekit.node.admin.platform.link.NodeClient;
 
@@ -86,12 +84,6 @@ record DrillNodes(NodeClient client, String module, long id) {
 
     private DrillStopped failure(String node, Exception cause) {
         String reason = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
-        return Refusal.UNKNOWN_OPERATION.isIn(reason)
-                ? new DrillStopped(
-                        DrillRefusals.because(
-                                module,
-                                phrase("drill.refused.older", node),
-                                "safekit upgrade plan"))
-                : DrillStopped.interrupted(phrase("drill.request", node, reason));
+        return DrillStopped.interrupted(phrase("drill.request", node, reason));
     }
 }

@@ -1,7 +1,6 @@
 package safekit.node.admin.drill;
 
 import static safekit.core.diagnostics.problem.Text.phrase;
-import static safekit.node.admin.platform.link.NodeClient.ifKnown;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -103,8 +102,7 @@ final class IsolatedDrillRun {
         var request = DrillOperations.SAMPLE.forModule(module());
         NodeClient client = context.client();
         try {
-            return ifKnown(() -> client.ask(setup.primary(), request, CATCH_UP_TIMEOUT).sample())
-                    .orElse(PrimarySample.NONE);
+            return client.ask(setup.primary(), request, CATCH_UP_TIMEOUT).sample();
         } catch (CommandFailed failed) {
             throw new IOException(failed.sentence(), failed);
         }

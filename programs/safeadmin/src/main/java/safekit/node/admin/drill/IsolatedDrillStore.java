@@ -111,7 +111,7 @@ public final class IsolatedDrillStore {
                         .forModule(setup.module())
                         .with(DrillOperations.VALUE, Json.write(stored));
         try {
-            boolean _ = context.client().runIfKnown(setup.primary(), request, TIMEOUT);
+            String _ = context.client().run(setup.primary(), request, TIMEOUT);
             shared.put(setup.module(), stored);
         } catch (IOException | CommandFailed e) {
             LOG.log(DEBUG, "cannot send the drill record to {0}: {1}", setup.primary(), e);

@@ -41,7 +41,6 @@ import safekit.core.ha.drill.DrillRefusals;
 import safekit.core.ha.drill.IsolatedDrillRecord;
 import safekit.core.ha.drill.IsolatedDrillRefusals;
 import safekit.core.ha.drill.SandboxFindings;
-import safekit.core.protocol.local.Refusal;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
@@ -223,13 +222,7 @@ final class IsolatedDrills {
         } catch (ExecutionException e) {
             String reason =
                     String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage());
-            throw Refusal.UNKNOWN_OPERATION.isIn(reason)
-                    ? new DrillStopped(
-                            DrillRefusals.because(
-                                    setup.module(),
-                                    phrase("isolated.refused.older", setup.secondary()),
-                                    "safekit upgrade plan"))
-                    : DrillStopped.interrupted(phrase("drill.request", setup.secondary(), reason));
+            throw DrillStopped.interrupted(phrase("drill.request", setup.secondary(), reason));
         } finally {
             end.complete(null);
         }

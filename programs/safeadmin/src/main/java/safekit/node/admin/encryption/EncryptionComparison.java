@@ -56,18 +56,17 @@ public record EncryptionComparison(DaemonContext context, EncryptionChecks check
         return own().all(Fact.Disk.class).stream().anyMatch(Fact.Disk::encrypted);
     }
 
-    /** The facts about these paths, and then about SAFEVAR. An earlier release gives none. */
+    /** The facts about these paths, and then about SAFEVAR. Protocol level 1 gives none. */
     private NodeFacts ask(String node, List<String> paths, Duration timeout)
             throws IOException, CommandFailed {
         var query =
                 MonitoringOperations.HEALTHCHECK_DISKS
                         .arguments()
                         .with(MonitoringOperations.PATHS, paths);
-        return new NodeFacts(
-                node,
-                HealthFacts.parse(
-                        NodeClient.ifKnown(() -> context.client().run(node, query, timeout))
-                                .orElse("")));
+        NodeClient client = context.client();
+        String facts =
+                client.supports(node, query.operation()) ? client.run(node, query, timeout) : "";
+        return new NodeFacts(node, HealthFacts.parse(facts));
     }
 
     public List<Problem> compare(List<String> nodes) throws IOException, CommandFailed {

@@ -111,21 +111,20 @@ public record FileTransfer(DaemonContext context) {
 
     /**
      * Lets that node's versions of the files become those of the module, or be replaced by them.
-     * Returns false if its release has no synced files.
      */
-    public boolean choose(String node, String module, List<String> files, boolean claims)
+    public void choose(String node, String module, List<String> files, boolean claims)
             throws IOException, CommandFailed {
         var request =
                 ServiceOperations.CHOOSE_FILES
                         .forModule(module)
                         .with(ServiceOperations.CHOSEN, files)
                         .with(ServiceOperations.CLAIMS, claims);
-        return context.client().runIfKnown(node, request, TIMEOUT);
+        String _ = context.client().run(node, request, TIMEOUT);
     }
 
-    /** Lets that node update its copies now. Returns false if its release has no synced files. */
-    boolean sync(String node, String module) throws IOException, CommandFailed {
-        return context.client()
-                .runIfKnown(node, ServiceOperations.SYNC_FILES.forModule(module), TIMEOUT);
+    /** Lets that node update its copies now. */
+    void sync(String node, String module) throws IOException, CommandFailed {
+        String _ =
+                context.client().run(node, ServiceOperations.SYNC_FILES.forModule(module), TIMEOUT);
     }
 }

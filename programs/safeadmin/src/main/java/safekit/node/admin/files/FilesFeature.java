@@ -94,10 +94,13 @@ public final class FilesFeature implements Feature {
                 : new FileStore(store, new CopyScript(context.home())).versions().keySet();
     }
 
-    /** The same, but none if the peer's release does not install them. */
+    /** The same, after the peer has updated its copies. */
     public Set<String> syncedWith(String module, String peer) throws IOException, CommandFailed {
         Set<String> paths = pathsOf(module);
-        return paths.isEmpty() || transfer.sync(peer, module) ? paths : Set.of();
+        if (!paths.isEmpty()) {
+            transfer.sync(peer, module);
+        }
+        return paths;
     }
 
     private List<Problem> syncAll() throws IOException {
@@ -170,13 +173,12 @@ public final class FilesFeature implements Feature {
             addStore(module, call);
         }
         Path store = storeOf(module.name()).orElse(null);
-        boolean follows = store != null;
         if (store != null) {
-            follows = claim(module, store, files, hasPeer, call);
+            claim(module, store, files, hasPeer, call);
         } else if (hasPeer) {
             String _ = copyToPeer(module, files, false, call);
         }
-        if (follows) {
+        if (store != null) {
             call.step("Later changes on the primary are copied automatically.");
         } else {
             call.hint(
@@ -198,7 +200,7 @@ public final class FilesFeature implements Feature {
                         .with(ChangeOperations.DIRECTORY, ReplicatedDirectory.fileStoreOf(name));
         try {
             for (String node : List.of(context.cluster().required().ownNode(), peer)) {
-                boolean _ = transfer.choose(node, name, List.of(), false);
+                transfer.choose(node, name, List.of(), false);
             }
             ChangePlan plan =
                     context.handlers().invoke(add.with(Common.DRY_RUN_OPTION, true), call);
@@ -213,8 +215,8 @@ public final class FilesFeature implements Feature {
         ChangePlan _ = context.handlers().invoke(add.with(ChangeOperations.YES, true), call);
     }
 
-    /** Makes this node's versions those of the module. Returns false if the peer cannot sync. */
-    private boolean claim(
+    /** Makes this node's versions those of the module. */
+    private void claim(
             ModuleHome module, Path store, List<String> files, boolean hasPeer, Call call)
             throws IOException, CommandFailed {
         String name = module.name();
@@ -227,16 +229,14 @@ public final class FilesFeature implements Feature {
                             .formatted(file));
         }
         boolean serves = isWritable(store);
-        boolean follows = true;
         // The primary comes first, or the secondary would get the earlier version back.
         if (hasPeer && !serves) {
-            follows = transfer.choose(copyToPeer(module, files, true, call), name, files, true);
+            transfer.choose(copyToPeer(module, files, true, call), name, files, true);
         }
-        boolean _ = transfer.choose(context.cluster().required().ownNode(), name, files, true);
+        transfer.choose(context.cluster().required().ownNode(), name, files, true);
         if (hasPeer && serves) {
             try {
-                follows =
-                        transfer.choose(copyToPeer(module, files, false, call), name, files, true);
+                transfer.choose(copyToPeer(module, files, false, call), name, files, true);
             } catch (CommandFailed failed) {
                 if (failed.problem().code() != Code.UNREACHABLE) {
                     throw failed;
@@ -245,7 +245,6 @@ public final class FilesFeature implements Feature {
                         "the other node gets the files when it has resynced: " + failed.sentence());
             }
         }
-        return follows;
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.catalog.SuggestedCommands;
 import safekit.api.monitoring.HealthFacts;
@@ -28,7 +29,6 @@ import safekit.core.diagnostics.health.NodeFacts;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.core.protocol.local.Refusal;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.TimedTasks;
@@ -182,7 +182,7 @@ public record HealthChecker(DaemonContext context) {
     }
 
     private Fact.Cause cause(String node, CommandFailed failed) {
-        if (Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
+        if (failed.problem().code() == Code.UNSUPPORTED) {
             return Fact.Cause.OLD_VERSION;
         }
         Cluster applied = context.cluster().current();

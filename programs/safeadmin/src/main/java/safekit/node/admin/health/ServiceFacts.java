@@ -115,7 +115,7 @@ final class ServiceFacts {
         return facts;
     }
 
-    /** The digests of the services' files in /etc. Earlier releases compare the same files. */
+    /** The digests of the services' files in /etc. */
     List<Fact> configuration() throws IOException {
         var facts = new ArrayList<Fact>();
         for (Service service : services()) {

@@ -169,8 +169,7 @@ final class ApplicationSurvey {
     private void warnOfJobTargets(String peer, List<String> taken) throws IOException {
         var covered = new ArrayList<>(taken);
         covered.addAll(proposed());
-        // An earlier release does not compare directories, and so lacks even /etc.
-        var targets = new LinkedHashSet<>(List.of("/etc/"));
+        var targets = new LinkedHashSet<String>();
         for (String each : node.namedIn(jobTexts)) {
             String directory = new File(each).isDirectory() ? each : new File(each).getParent();
             if (directory != null && !isInAny(directory, covered)) {
@@ -178,9 +177,7 @@ final class ApplicationSurvey {
             }
         }
         List<String> missing = differing(peer, List.copyOf(targets)).orElse(List.of());
-        if (!missing.contains("/etc/")) {
-            missing.forEach(each -> warnings.add(phrase("init.data.jobTarget", each, peer)));
-        }
+        missing.forEach(each -> warnings.add(phrase("init.data.jobTarget", each, peer)));
     }
 
     /** An upload directory that is still empty is equal on both nodes. */
@@ -200,7 +197,7 @@ final class ApplicationSurvey {
             throws IOException {
         return peer == null
                 ? Optional.empty()
-                : new StandbyFiles(context).differingIfKnown(peer, items);
+                : Optional.of(new StandbyFiles(context).differingOrFail(peer, items));
     }
 
     /** Adds the files that the jobs name to the survey, but not those to which they write. */

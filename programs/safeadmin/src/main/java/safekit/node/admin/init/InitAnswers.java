@@ -566,11 +566,6 @@ public record InitAnswers(
     private void checkOnInvited(Request request) throws IOException, CommandFailed, Wrong {
         try (InvitedNode other = invited()) {
             callOn(text("node"), other, request);
-        } catch (CommandFailed refused) {
-            // An older version checks only once it has joined, and is asked again then.
-            if (!InvitedNode.isTooEarly(refused)) {
-                throw refused;
-            }
         }
     }
 

@@ -206,7 +206,6 @@ final class InitPlan {
         }
         List<String> directories =
                 config.directories().stream().map(ReplicatedDirectory::directory).toList();
-        // A node with an earlier release can count its files only once it has the module.
         var source = new SourceQuestion(answers, directories, new CollectedReports());
         // A template may still create the data, so its nodes are compared again afterwards.
         if (source.hasAllAnswers()

@@ -31,7 +31,6 @@ import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.core.protocol.local.Refusal;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.arbiter.ArbiterChange;
@@ -281,7 +280,6 @@ public record ModuleCreation(
         String _ = own.call(call.request(install.with(ModuleOperations.ARCHIVE, template(call))));
         boolean delivered = false;
         boolean defers = answers.replicates() && !answers.template().imports();
-        boolean reversible;
         List<String> errors;
         try {
             String xml = withHelpers(filled(answers, cluster, nodes, call), answers, call);
@@ -294,13 +292,14 @@ public record ModuleCreation(
             Preparation preparation = answers.preparation();
             supply(answers, nodes, call);
             createDirectories(nodes, cluster, directories(answers, xml), call);
-            if (!preparation.services().isEmpty()
-                    && answers.replicates()
-                    && preparation.offerFiles(context, nodes, module, call)) {
+            if (!preparation.services().isEmpty() && answers.replicates()) {
+                preparation.offerFiles(context, nodes, module);
                 xml = ConfigEdits.withReplicated(xml, ReplicatedDirectory.fileStoreOf(module));
             }
             DurableFile.write(context.home().module(module).userconfig(), xml);
-            reversible = defers && deferOwnership(nodes, module, false, call);
+            if (defers) {
+                deferOwnership(nodes, module, false, call);
+            }
             new ModuleDelivery(context)
                     .deliverToAll(
                             nodes,
@@ -316,14 +315,14 @@ public record ModuleCreation(
                         module, answers.adoptsAddress() ? answers.virtualAddress() : null, call);
             }
             errors = checkHealth(module, call);
-            if (reversible) {
+            if (defers) {
                 requireStartable(answers, errors, call);
             }
         } catch (IOException | CommandFailed failed) {
             try {
                 remove(own, answers, nodes, delivered, call);
                 if (defers) {
-                    boolean _ = deferOwnership(nodes, module, true, call);
+                    deferOwnership(nodes, module, true, call);
                 }
             } catch (CommandFailed notRemoved) {
                 call.warn("Error: " + failed.getMessage());
@@ -339,7 +338,7 @@ public record ModuleCreation(
             call.warnWithLabel(
                     "only this node has the record of what init has changed: " + failed.sentence());
         }
-        if (!reversible) {
+        if (!defers) {
             requireStartableOrKeep(answers, errors, call);
         }
         return errors;
@@ -400,8 +399,8 @@ public record ModuleCreation(
         }
     }
 
-    /** Returns false if a node has an earlier release, which disables its services at once. */
-    private boolean deferOwnership(List<String> nodes, String module, boolean undo, Call call)
+    /** An undo passes over a node that fails: the failure that led to it matters more. */
+    private void deferOwnership(List<String> nodes, String module, boolean undo, Call call)
             throws IOException, CommandFailed {
         var defer =
                 InitOperations.DEFER_OWNERSHIP
@@ -409,18 +408,15 @@ public record ModuleCreation(
                         .with(InitOperations.MODULE, module)
                         .with(InitOperations.UNDO, undo);
         var sessions = context.client().sessions(call);
-        boolean onAll = true;
         for (String node : nodes) {
             try {
                 String _ = sessions.call(node, call.request(defer));
             } catch (IOException | CommandFailed failed) {
-                if (!undo && !Refusal.UNKNOWN_OPERATION.isIn(String.valueOf(failed.getMessage()))) {
+                if (!undo) {
                     throw failed;
                 }
-                onAll = false;
             }
         }
-        return onAll;
     }
 
     private void removeFromOthers(List<String> nodes, String module, Request uninstall, Call call)

@@ -11,13 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import safekit.api.CommandFailed;
-import safekit.api.Problem.Code;
 import safekit.core.config.init.ObservedService;
 import safekit.core.config.init.ServiceDescription;
 import safekit.core.config.init.TcpPort;
 import safekit.core.config.module.application.User;
 import safekit.core.diagnostics.problem.Text;
-import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.core.replication.coverage.StandbyDifferences;
 import safekit.linux.file.DurableFile;
@@ -150,23 +148,7 @@ public record Preparation(
                 .forEach(each -> entries.add("user " + each));
         directories.forEach(each -> entries.add("owner " + each));
         entries.addAll(FileTransfer.asEntries(differences.files()));
-        try {
-            new FileTransfer(context).send(peer, entries, false).forEach(reporter::step);
-        } catch (CommandFailed failed) {
-            if (!Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
-                throw failed;
-            }
-            if (!templates.isEmpty()) {
-                throw new CommandFailed(
-                                Code.UNSUPPORTED,
-                                peer
-                                        + " has an older version of SafeKit, which cannot combine templates")
-                        .advise("first follow %s", "safekit upgrade plan");
-            }
-            reporter.warn(
-                    "Warning: %s has an older version of SafeKit, so copy the files and accounts yourself."
-                            .formatted(peer));
-        }
+        new FileTransfer(context).send(peer, entries, false).forEach(reporter::step);
     }
 
     /** Applies it as the last change of init, so that a release on either node can undo it. */
@@ -202,19 +184,13 @@ public record Preparation(
 
     /**
      * Creates the store of the synced files on the module's nodes. They get this node's versions
-     * once it is primary. Returns false if a node's release has no synced files.
+     * once it is primary.
      */
-    boolean offerFiles(DaemonContext context, List<String> nodes, String module, Reporter reporter)
+    void offerFiles(DaemonContext context, List<String> nodes, String module)
             throws IOException, CommandFailed {
         String own = context.cluster().required().ownNode();
         for (String node : nodes) {
-            if (!new FileTransfer(context).choose(node, module, files(), node.equals(own))) {
-                reporter.warn(
-                        "Warning: %s has an older version of SafeKit, so it gets only the files that it lacks, and no later changes."
-                                .formatted(node));
-                return false;
-            }
+            new FileTransfer(context).choose(node, module, files(), node.equals(own));
         }
-        return true;
     }
 }

@@ -157,13 +157,13 @@ record ProtectionQuestions(InitAnswers answers) {
         var check = new ProtectionCheck(answers.client().home(), cluster);
         check.requireSuitable(node, answers.nodes(cluster));
         try {
-            check.requireSupport(List.of(node));
+            check.requireReachable(List.of(node));
         } catch (CommandFailed unfit) {
             throw CommandFailed.invalid(node + " cannot be the arbiter")
                     .because(unfit.sentence())
                     .advise("to use a witness instead, give --arbiter none");
         }
-        check.requireSupport(answers.nodes(cluster));
+        check.requireReachable(answers.nodes(cluster));
     }
 
     void checkWitness() throws IOException, CommandFailed, InitAnswers.Wrong {

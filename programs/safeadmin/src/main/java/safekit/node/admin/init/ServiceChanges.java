@@ -108,9 +108,7 @@ public record ServiceChanges(DaemonContext context, Call call) {
                             preparation.supply(context, peer, directories, call);
                             preparation.apply(module, call);
                             if (!preparation.files().isEmpty()) {
-                                boolean _ =
-                                        preparation.offerFiles(
-                                                context, List.of(own, peer), module.name(), call);
+                                preparation.offerFiles(context, List.of(own, peer), module.name());
                             }
                         }));
     }

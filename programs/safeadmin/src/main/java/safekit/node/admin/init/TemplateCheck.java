@@ -17,7 +17,6 @@ import safekit.core.config.init.TemplateParameter;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.replication.ReplicatedDirectory;
-import safekit.core.protocol.local.Refusal;
 import safekit.node.admin.config.archive.ModuleArchive;
 import safekit.node.admin.config.archive.Template;
 import safekit.node.admin.platform.link.InvitedNode;
@@ -122,6 +121,9 @@ final class TemplateCheck {
 
     private void on(String node, NodeSession session, ModuleConfig config, boolean isSource)
             throws IOException {
+        if (!session.supports(InitOperations.CHECK_TEMPLATE)) {
+            return; // It runs the check when it gets the module.
+        }
         var variables = new TreeMap<String, String>();
         if (isSource) {
             variables.putAll(answers.template().values().environment());
@@ -144,11 +146,7 @@ final class TemplateCheck {
         try {
             lines.addAll(session.call(answers.request(check)).lines().toList());
         } catch (CommandFailed failed) {
-            // An older version checks only when it gets the module.
-            if (!Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())
-                    && !InvitedNode.isTooEarly(failed)) {
-                objections.add(node + ": " + failed.sentence());
-            }
+            objections.add(node + ": " + failed.sentence());
         }
     }
 

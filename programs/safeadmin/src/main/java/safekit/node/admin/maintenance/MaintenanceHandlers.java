@@ -99,9 +99,7 @@ record MaintenanceHandlers(DaemonContext context, MaintenanceKeeper keeper, Comm
                             Code.TIMEOUT,
                             "it is set on this node, but %s did not confirm it"
                                     .formatted(String.join(", ", behind)))
-                    .advise(
-                            "An older SafeKit has no maintenance mode; check the versions with: %s",
-                            "safekit -H \"*\" level");
+                    .advise("check that node with %s", "safekit status");
         }
     }
 

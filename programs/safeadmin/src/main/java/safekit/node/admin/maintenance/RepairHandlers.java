@@ -17,7 +17,6 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Severity;
 import safekit.core.ha.maintenance.Window;
-import safekit.core.protocol.local.Refusal;
 import safekit.node.admin.control.AllNodesHandlers;
 import safekit.node.admin.control.NodeControl;
 import safekit.node.admin.platform.DaemonContext;
@@ -55,11 +54,11 @@ record RepairHandlers(DaemonContext context, MaintenanceKeeper keeper) {
         ControlPlan.Situation known = nodes.situation();
         Window before = window(call);
         var chosen = new ArrayList<>(RepairPlan.nodes(known, before.isRepair()));
-        // The other node goes first, so that nothing has changed if its version is too old.
+        // The other node goes first, so that nothing has changed if it refuses.
         String own = context.cluster().required().ownNode();
         chosen.sort(Comparator.comparing(own::equals));
         for (String node : chosen) {
-            openWindowOn(node, nodes, call.module());
+            nodes.run(node, MaintenanceOperations.REPAIR_NODE.arguments(), "is under repair");
         }
         if (before.on() && !before.isRepair()) {
             call.warn(
@@ -112,24 +111,6 @@ record RepairHandlers(DaemonContext context, MaintenanceKeeper keeper) {
                                         && each.code() == ProblemCode.APPLICATION_FAILING
                                         && each.severity() == Severity.CRITICAL)) {
             nodes.run(primary, ControlOperations.MODULE_STOP.arguments(), "has stopped retrying");
-        }
-    }
-
-    private static void openWindowOn(String node, NodeControl nodes, String module)
-            throws CommandFailed {
-        try {
-            nodes.run(node, MaintenanceOperations.REPAIR_NODE.arguments(), "is under repair");
-        } catch (CommandFailed refused) {
-            if (!Refusal.UNKNOWN_OPERATION.isIn(refused.sentence())) {
-                throw refused;
-            }
-            throw new CommandFailed(
-                            Code.UNSUPPORTED,
-                            "the repair needs %s, whose version of SafeKit does not support it"
-                                    .formatted(node))
-                    .advise(
-                            "upgrade that node, or make its files writable there with %s, after which the resync compares all data",
-                            "safekit rfs open -m " + module);
         }
     }
 

@@ -35,8 +35,7 @@ public final class CurrentMembers {
     }
 
     /**
-     * A node that refuses the request is in neither part: it may be of an earlier version, or the
-     * cluster may have no key.
+     * A node that refuses the request is in neither part: the cluster may have no key.
      *
      * @param lost the nodes that have not answered
      */

@@ -163,9 +163,7 @@ public final class StatusHandlers {
                 estimates.output().lines().mapToLong(Long::parseLong).sum());
     }
 
-    /**
-     * The verdict does not depend on the answer, so a node that is slow or older is not waited for.
-     */
+    /** The verdict does not depend on the answer, so a node that is slow is not waited for. */
     private <R extends Record & Result> @Nullable R askServingNode(
             Call call, Verdict verdict, Operation<R> query) throws CommandFailed {
         List<String> serving =

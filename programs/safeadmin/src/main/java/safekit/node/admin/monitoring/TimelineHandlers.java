@@ -9,7 +9,6 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
@@ -74,7 +73,7 @@ record TimelineHandlers(DaemonContext context) {
             try {
                 Reply reply = deadline.await(answer.getValue());
                 Timeline other = reply.timeline();
-                reply.clock(answer.getKey()).ifPresent(clocks::add);
+                clocks.add(reply.clock(answer.getKey()));
                 changes.addAll(other.changes());
                 more |= other.more();
             } catch (TimeoutException e) {
@@ -92,11 +91,10 @@ record TimelineHandlers(DaemonContext context) {
      * The timeline of another node, and when it was requested and received by this node's clock.
      */
     record Reply(long askedMillis, Timeline timeline, long answeredMillis) {
-        Optional<Timeline.Clock> clock(String node) {
+        Timeline.Clock clock(String node) {
             long half = Math.abs(answeredMillis - askedMillis) / 2;
-            return Optional.ofNullable(timeline.time())
-                    .map(time -> Instant.parse(time).toEpochMilli() - askedMillis - half)
-                    .map(offset -> new Timeline.Clock(node, offset, half + 1));
+            long offset = Instant.parse(timeline.time()).toEpochMilli() - askedMillis - half;
+            return new Timeline.Clock(node, offset, half + 1);
         }
     }
 

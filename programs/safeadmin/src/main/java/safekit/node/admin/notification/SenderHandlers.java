@@ -19,7 +19,6 @@ import safekit.api.notification.TestReport.Attempt;
 import safekit.core.diagnostics.notification.InvalidTarget;
 import safekit.core.diagnostics.notification.Spool;
 import safekit.core.diagnostics.notification.Target;
-import safekit.core.protocol.local.Refusal;
 import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
@@ -77,15 +76,9 @@ record SenderHandlers(Home home, SenderService service, NodeClient client) {
     }
 
     private static NotificationStatus unknown(String node, Exception failure) {
-        var sender = new Sender(node, NotificationStatus.State.UNKNOWN, why(failure));
+        String why = String.valueOf(failure.getMessage());
+        var sender = new Sender(node, NotificationStatus.State.UNKNOWN, why);
         return new NotificationStatus(false, List.of(sender), List.of());
-    }
-
-    private static String why(Exception failure) {
-        String reason = String.valueOf(failure.getMessage());
-        return Refusal.UNKNOWN_OPERATION.isIn(reason)
-                ? "its version of SafeKit has no notifications"
-                : reason;
     }
 
     private TestReport test(Call call) throws IOException, CommandFailed {
@@ -96,7 +89,9 @@ record SenderHandlers(Home home, SenderService service, NodeClient client) {
                         otherNodes(),
                         question.with(NotificationOperations.ANY_NAME, name),
                         Tools.TIMEOUT.plusSeconds(10),
-                        (node, e) -> new TestReport.OfNode(List.of(new Attempt(node, "", why(e)))));
+                        (node, e) ->
+                                new TestReport.OfNode(
+                                        List.of(new Attempt(node, "", "" + e.getMessage()))));
         var attempts = new ArrayList<>(testHere(call).attempts());
         others.get().forEach(each -> attempts.addAll(each.attempts()));
         if (attempts.stream().allMatch(each -> each.target().isEmpty())) {

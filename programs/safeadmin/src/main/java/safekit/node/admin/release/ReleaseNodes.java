@@ -9,7 +9,6 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.ReleaseOperations;
 import safekit.api.release.ReleaseFacts;
-import safekit.core.protocol.local.Refusal;
 import safekit.linux.concurrent.Deadline;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeClient;
@@ -80,19 +79,19 @@ public record ReleaseNodes(DaemonContext context, String module, Call call) {
         return ask(node, () -> client().askWhile(node, step, POLL, watch)).text();
     }
 
-    private <R> R ask(String node, NodeClient.Question<R> question) throws CommandFailed {
+    private interface Question<R> {
+        R ask() throws IOException, CommandFailed;
+    }
+
+    private <R> R ask(String node, Question<R> question) throws CommandFailed {
         if (call.isCancelled()) {
             throw new CommandFailed(Code.CANCELLED, "the job was cancelled");
         }
         try {
             return question.ask();
         } catch (IOException | CommandFailed failed) {
-            String reason = String.valueOf(failed.getMessage());
-            throw Refusal.UNKNOWN_OPERATION.isIn(reason)
-                    ? new CommandFailed(
-                                    Code.UNSUPPORTED, node + " runs an earlier version of SafeKit")
-                            .advise("upgrade it, as %s shows", "safekit upgrade plan")
-                    : new CommandFailed(Code.FAILED, "on " + node).because(reason);
+            throw new CommandFailed(Code.FAILED, "on " + node)
+                    .because(String.valueOf(failed.getMessage()));
         }
     }
 }

@@ -82,6 +82,7 @@ record Deployment(Site site) {
                 ModuleOperations.EXPORT
                         .arguments()
                         .with(ModuleOperations.EXPORTED, module)
+                        .with(ModuleOperations.FORCE, true)
                         .with(Common.NODES, String.join(",", servers));
         try (NodeSession session = context.client().sessions(call).open(first)) {
             session.call(call.request(deliver), NodeSession.relay(call));

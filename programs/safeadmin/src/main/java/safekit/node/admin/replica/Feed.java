@@ -73,7 +73,7 @@ record Feed(Nodes nodes, ModuleHome module) {
         }
     }
 
-    /** Takes the time of the flushed recovery point, which an earlier release leaves empty. */
+    /** Takes the time of the flushed recovery point. */
     interface FlushedWork {
         void run(String point) throws IOException, CommandFailed;
     }

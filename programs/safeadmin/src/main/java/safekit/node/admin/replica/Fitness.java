@@ -35,7 +35,6 @@ import safekit.node.admin.coverage.Packages;
 import safekit.node.admin.encryption.EncryptionComparison;
 import safekit.node.admin.health.ApplicationPackages;
 import safekit.node.admin.health.IdComparison;
-import safekit.node.admin.platform.link.NodeClient;
 import safekit.node.admin.platform.operation.Call;
 
 /**
@@ -119,13 +118,7 @@ final class Fitness {
                 ReplicaOperations.PACKAGES
                         .arguments()
                         .with(ReplicaOperations.NAMES, List.copyOf(differing.keySet()));
-        NodeClient client = nodes.context().client();
-        String answer =
-                NodeClient.ifKnown(() -> client.run(plan.node(), query, Nodes.QUERY_TIMEOUT))
-                        .orElse(null);
-        if (answer == null) {
-            return Optional.empty();
-        }
+        String answer = nodes.context().client().run(plan.node(), query, Nodes.QUERY_TIMEOUT);
         for (Fact fact : HealthFacts.parse(answer)) {
             if (fact instanceof Fact.InstalledPackage there) {
                 differing.remove(there.name(), there.version());

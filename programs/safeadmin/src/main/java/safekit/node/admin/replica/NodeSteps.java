@@ -36,7 +36,7 @@ record NodeSteps(Nodes nodes, Replicas replicas, String module, Reporter reporte
                                     .with(ControlOperations.FULLSYNC, true));
             case AWAIT_APPLICATION -> {
                 nodes.run(node, ControlOperations.WAITSTART.forModule(module));
-                nodes.runIfKnown(node, ControlOperations.SERVING.forModule(module));
+                nodes.run(node, ControlOperations.SERVING.forModule(module));
             }
             case RECORD -> replicas.setPromotion(module, step.promotion());
             case RECORD_SOLE_COPY -> replicas.setSoleCopy(module, node.isEmpty() ? null : node);

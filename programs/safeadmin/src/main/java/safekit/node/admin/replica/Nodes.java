@@ -21,7 +21,6 @@ import safekit.core.config.module.network.ModulePorts;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
 import safekit.core.diagnostics.status.MemberText;
-import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.link.NodeSession;
@@ -138,17 +137,6 @@ record Nodes(DaemonContext context) {
             String _ = context.client().run(node, step);
         } catch (CommandFailed failed) {
             throw new CommandFailed(failed.problem().code(), node + ": " + failed.sentence());
-        }
-    }
-
-    /** The same for a check that an earlier release lacks. */
-    void runIfKnown(String node, Arguments<?> step) throws IOException, CommandFailed {
-        try {
-            run(node, step);
-        } catch (CommandFailed failed) {
-            if (!Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
-                throw failed;
-            }
         }
     }
 

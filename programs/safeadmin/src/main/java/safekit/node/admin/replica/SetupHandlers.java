@@ -26,7 +26,6 @@ import safekit.core.config.module.application.ApplicationKind.Hook;
 import safekit.core.config.module.replication.Schedule;
 import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.problem.Problem;
-import safekit.core.protocol.local.Refusal;
 import safekit.core.replication.replica.FeedStatus;
 import safekit.core.replication.replica.PointTimes;
 import safekit.core.replication.replica.RecoveryPoint;
@@ -96,7 +95,6 @@ record SetupHandlers(
             EncryptionComparison.refuse(
                     new EncryptionComparison(nodes.context(), module.name(), config)
                             .sendingTo(wanted));
-            requireUpgradedPair(module, call);
         }
         new SiteModule(nodes, wanted)
                 .derive(
@@ -324,28 +322,6 @@ record SetupHandlers(
         return Scripts.find(module.userBin(), config.kind(), Hook.SHELL) != null;
     }
 
-    /** An older node would keep running the application after a promotion. */
-    private void requireUpgradedPair(ModuleHome module, Call call)
-            throws IOException, CommandFailed {
-        for (String node : nodes.context().nodes().of(module)) {
-            try {
-                nodes.ask(
-                        node, ReplicaOperations.LIST.forModule(module.name()), Nodes.QUERY_TIMEOUT);
-            } catch (IOException | CommandFailed e) {
-                if (Refusal.UNKNOWN_OPERATION.isIn(String.valueOf(e.getMessage()))) {
-                    throw new CommandFailed(
-                                    Code.UNSUPPORTED,
-                                    node
-                                            + " runs an older SafeKit release, which does not support a replica")
-                            .advise("%s shows how to upgrade it", "safekit upgrade plan");
-                }
-                call.warnWithLabel(
-                        "cannot check whether %s supports a replica: %s"
-                                .formatted(node, e.getMessage()));
-            }
-        }
-    }
-
     /** Those of the replicated directories, as {@code uid:name}, if the node's accounts matter. */
     static List<String> owners(ModuleConfig config) throws IOException {
         if (!config.kind().comparesNodes()) {
@@ -370,10 +346,7 @@ record SetupHandlers(
             return nodes.ask(plan.node(), request, PREPARE_TIMEOUT);
         } catch (CommandFailed failed) {
             throw new CommandFailed(failed.problem().code(), plan.node() + " cannot be the replica")
-                    .because(
-                            Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())
-                                    ? "its version of SafeKit is too old, see safekit upgrade plan"
-                                    : failed.sentence());
+                    .because(failed.sentence());
         }
     }
 

@@ -67,8 +67,7 @@ record SiteSteps(Nodes nodes, Replicas replicas, SiteKeeper keeper, SiteSetup se
                 call.step("Stopping %s on %s".formatted(site.name(), plan.node()));
                 feed.stopFlushed();
             }
-            case VERIFY_RECEIVED ->
-                    nodes.runIfKnown(node, ReplicaOperations.RECEIVED.forModule(module));
+            case VERIFY_RECEIVED -> nodes.run(node, ReplicaOperations.RECEIVED.forModule(module));
             case RECORD_FLUSHED ->
                     feed.whileFlushed(_ -> {
                         replicas.setPromotion(module, step.promotion());

@@ -18,7 +18,6 @@ import safekit.api.catalog.MonitoringOperations;
 import safekit.api.monitoring.HealthFacts;
 import safekit.core.diagnostics.health.Fact;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.core.protocol.local.Refusal;
 import safekit.node.admin.platform.link.NodeConnector;
 import safekit.node.admin.platform.link.NodeNames;
 import safekit.node.cluster.Cluster;
@@ -41,10 +40,6 @@ record Nodes(Home home, String own, @Nullable Cluster cluster) {
     /** The output of a request. */
     record Reply(int code, ByteArrayOutputStream out, String errors) {
         CommandFailed failure() {
-            if (Refusal.UNKNOWN_OPERATION.isIn(errors)) {
-                return new CommandFailed(Code.UNSUPPORTED, "an older version of SafeKit is running")
-                        .advise("%s shows how to upgrade it", "safekit upgrade plan");
-            }
             return new CommandFailed(Code.FAILED, errors.strip().replaceFirst("^Error: ", ""));
         }
     }

@@ -144,9 +144,8 @@ class ClusterDeliveryTest {
         assertThat(String.join("\n", reports.lines())).contains("node2 has left the cluster");
     }
 
-    /** It has an earlier version, for which {@code cluster deconfig} has no options. */
     @Test
-    void a_node_that_does_not_know_the_question_keeps_its_cluster() {
+    void a_node_that_refuses_the_question_keeps_its_cluster() {
         unknown = "cluster mayleave";
         assertThatThrownBy(() -> deliver(List.of("node1", "node2"), false))
                 .hasMessageContaining("node2 cannot leave the cluster: nothing is changed");

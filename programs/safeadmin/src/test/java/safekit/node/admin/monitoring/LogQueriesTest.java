@@ -139,7 +139,7 @@ class LogQueriesTest {
     }
 
     @Test
-    void a_clock_offset_needs_the_time_of_the_other_node() throws IOException {
+    void a_clock_offset_comes_from_the_time_of_the_other_node() throws IOException {
         var sent =
                 new Timeline(
                         List.of(),
@@ -148,11 +148,8 @@ class LogQueriesTest {
                         Instant.ofEpochMilli(6010).toString(),
                         List.of());
         Timeline current = Json.read(Timeline.class, Json.write(sent));
-        Timeline older =
-                Json.read(Timeline.class, "{\"changes\":[],\"more\":false,\"missing\":[]}");
 
         assertThat(new TimelineHandlers.Reply(1000, current, 1020).clock("b"))
-                .contains(new Timeline.Clock("b", 5000, 11));
-        assertThat(new TimelineHandlers.Reply(1000, older, 1020).clock("b")).isEmpty();
+                .isEqualTo(new Timeline.Clock("b", 5000, 11));
     }
 }

@@ -11,8 +11,7 @@ import safekit.core.config.xml.Source;
  */
 public record VirtualIp(
         @Setting(name = "tcpreset", byDefault = "on") boolean tcpReset,
-        @Setting(name = "scriptcontrol", byDefault = "off", omitDefault = true)
-                boolean scriptControl,
+        @Setting(name = "scriptcontrol", byDefault = "off") boolean scriptControl,
         @Child(name = "interface", in = "interface_list", keepEmpty = true)
                 List<InterfaceConfig> interfaces,
         @Child(name = "group", in = "loadbalancing_list") List<Group> groups,

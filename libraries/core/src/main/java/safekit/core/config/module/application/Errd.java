@@ -11,9 +11,8 @@ import safekit.core.config.xml.Source;
 /** {@code <errd>}: the processes and services that are monitored. */
 public record Errd(
         @Setting(name = "polltimer", byDefault = "30") Duration pollTimer,
-        @Setting(name = "detection", byDefault = "poll", omitDefault = true) Detection detection,
-        @Setting(name = "restart_grace", byDefault = "10", min = 0, omitDefault = true)
-                Duration restartGrace,
+        @Setting(name = "detection", byDefault = "poll") Detection detection,
+        @Setting(name = "restart_grace", byDefault = "10", min = 0) Duration restartGrace,
         @Child(name = "proc") List<MonitoredProcess> processes,
         Source source) {
     /** A module without {@code <errd>}. */

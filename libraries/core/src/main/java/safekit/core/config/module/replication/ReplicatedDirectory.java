@@ -23,7 +23,7 @@ public record ReplicatedDirectory(
         @Setting(name = "dir", required = true) String directory,
         @Setting(name = "mode") boolean readOnly,
         @Setting(name = "image") long imageBytes,
-        @Setting(name = "dirsync", byDefault = "off", omitDefault = true) boolean dirsync,
+        @Setting(name = "dirsync", byDefault = "off") boolean dirsync,
         @Setting(name = "commit") Rfs.@Nullable Commit commit,
         @Setting(name = "writeback") @Nullable Boolean writeback,
         @Child(name = "tocheck", attribute = "path") List<String> mustExist,

@@ -34,17 +34,10 @@ public record Rfs(
                 String mountOverSuffix,
         @Setting(name = "acl", byDefault = "off") boolean acl,
         @Setting(name = "async", byDefault = "second", live = true) Acknowledgement async,
-        @Setting(name = "commit", byDefault = "write", omitDefault = true, live = true)
-                Commit commit,
+        @Setting(name = "commit", byDefault = "write", live = true) Commit commit,
         @Setting(name = "writeback", byDefault = "off") boolean writeback,
-        @Setting(name = "compression", byDefault = "off", omitDefault = true) boolean compression,
-        @Setting(
-                        name = "verify_days",
-                        byDefault = "0",
-                        min = 0,
-                        max = 3650,
-                        omitDefault = true,
-                        live = true)
+        @Setting(name = "compression", byDefault = "off") boolean compression,
+        @Setting(name = "verify_days", byDefault = "0", min = 0, max = 3650, live = true)
                 int verifyDays,
         @Setting(name = "stalltimeout", byDefault = "0", min = 0, omitDefault = true, live = true)
                 Duration stallTimeout,

@@ -24,10 +24,8 @@ public record Service(
         @Setting(name = "loop_interval", byDefault = "24", unit = HOUR, min = 0, live = true)
                 Duration loopInterval,
         @Setting(name = "automatic_reboot", byDefault = "off", live = true) boolean automaticReboot,
-        @Setting(name = "recovery", byDefault = "maxloop", live = true, omitDefault = true)
-                RecoveryMode recovery,
-        @Setting(name = "start_timeout", byDefault = "300", live = true, omitDefault = true)
-                Duration startTimeout,
+        @Setting(name = "recovery", byDefault = "maxloop", live = true) RecoveryMode recovery,
+        @Setting(name = "start_timeout", byDefault = "300", live = true) Duration startTimeout,
         Source source)
         implements CustomXml {
     /** Only maxloop's counter survives a reboot, and can therefore end a series of them. */

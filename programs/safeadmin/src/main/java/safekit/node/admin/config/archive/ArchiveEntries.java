@@ -34,7 +34,7 @@ final class ArchiveEntries {
     /** "SN": the exact bytes of a name that is not ASCII. */
     private static final int NAME_BYTES = 0x4e53;
 
-    /** "SK", empty: only root may read the file. Older versions expect it as the last field. */
+    /** "SK", empty: only root may read the file. Its readers expect it as the last field. */
     private static final int PRIVATE = 0x4b53;
 
     /** Info-ZIP's Unicode Path: version 1, CRC-32 of the name in the header, the name in UTF-8. */

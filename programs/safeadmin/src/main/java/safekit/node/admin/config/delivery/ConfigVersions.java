@@ -30,7 +30,7 @@ public record ConfigVersions(Modules modules) {
     /**
      * A delivered configuration that is not yet known to be committed on all nodes.
      *
-     * @param number of the version; 0 from a node of an older release, which does not number them
+     * @param number of the version
      * @param sender the coordinating node; empty when it is this one
      * @param nodes that get it
      * @param fresh whether the module is new on this node

@@ -53,7 +53,6 @@ public final class DeliveryReceiver {
     /**
      * What the sender says about the configuration.
      *
-     * @param version 0 from a release that does not number versions
      * @param sender empty if it is this node
      * @param nodes the recipients
      * @param key the module's key in Base64; null if it has none
@@ -96,7 +95,7 @@ public final class DeliveryReceiver {
                 files(module).putBack(offer != null && offer.fresh());
                 versions.drop(module);
             }
-            default -> {} // Only other nodes know, unless an old release sent it.
+            default -> {} // Only other nodes know.
         }
     }
 
@@ -139,9 +138,7 @@ public final class DeliveryReceiver {
         } else {
             rollBack(step); // Nobody has confirmed it, and the new one may be refused.
         }
-        // An old release would show the number to its administrator.
-        return new DeliveryBegun(
-                reservation.isLegacy ? null : Math.max(state.committed(), state.offered()));
+        return new DeliveryBegun(Math.max(state.committed(), state.offered()));
     }
 
     /** Stores a piece of the {@code .safe} file. */

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -81,8 +80,8 @@ final class DeliverySteps {
                                 output.accept(each);
                             }
                         });
-        Long version = DeliveryBegun.parse(reply.toString()).version();
-        return begun ? Objects.requireNonNullElse(version, 0L) : null;
+        DeliveryBegun answer = DeliveryBegun.parse(reply.toString());
+        return begun && answer != null ? answer.version() : null;
     }
 
     /** Sends the {@code .safe} file in pieces. */

@@ -150,7 +150,7 @@ public record ModuleDelivery(DaemonContext context) {
                                         .formatted(nodes.get(0), nodes.get(1), module));
             }
             List<String> reached = run.connect(maySkip);
-            // An older node would only report an unknown element.
+            // A node of protocol level 1 would only report an unknown element.
             new ProtectionCheck(context.home(), context.cluster().required())
                     .requireSupport(reached, edited(module, call));
             requireAccepted(Distribution.run(reached, sessions.ownNode(), run), module, call);
@@ -231,7 +231,7 @@ public record ModuleDelivery(DaemonContext context) {
             boolean isStrict =
                     step.operation().equals(DeliveryOperations.CHECK)
                             && call.operation().equals(ModuleOperations.EXPORT)
-                            && ModuleOperations.isStrict(call.arguments());
+                            && !call.has(ModuleOperations.FORCE);
             return call.request(isStrict ? step.with(DeliveryOperations.STRICT, true) : step);
         }
 

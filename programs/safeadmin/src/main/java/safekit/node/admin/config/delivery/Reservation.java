@@ -1,18 +1,14 @@
 package safekit.node.admin.config.delivery;
 
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
 /** A delivery that has begun on this node, and keeps others from configuring its module. */
 public final class Reservation {
     final String id;
     final String author;
 
-    /** The coordinating node; empty if it is this one, or does not give its name. */
+    /** The coordinating node; empty if it is this one. */
     final String sender;
-
-    /** Whether the sender runs a release that neither gives its name nor numbers versions. */
-    final boolean isLegacy;
 
     /** Whether this node is fetching a version that it missed. That is quick, so others wait. */
     final boolean isCatchUp;
@@ -22,14 +18,10 @@ public final class Reservation {
 
     private volatile long lastRequest = System.nanoTime();
 
-    /**
-     * @param sender null if the request does not name one
-     */
-    public Reservation(String id, String author, @Nullable String sender, boolean isCatchUp) {
+    public Reservation(String id, String author, String sender, boolean isCatchUp) {
         this.id = id;
         this.author = author;
-        this.sender = sender == null ? "" : sender;
-        this.isLegacy = sender == null;
+        this.sender = sender;
         this.isCatchUp = isCatchUp;
     }
 

@@ -82,7 +82,6 @@ final class Reservations {
         if (begun == null) {
             return false;
         }
-        boolean reachable = !begun.isLegacy && !isOffline.test(begun.sender);
-        return !begun.isIdleFor(reachable ? TIMEOUT : GRACE);
+        return !begun.isIdleFor(isOffline.test(begun.sender) ? GRACE : TIMEOUT);
     }
 }

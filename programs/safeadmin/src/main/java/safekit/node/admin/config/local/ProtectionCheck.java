@@ -24,8 +24,7 @@ import safekit.node.setup.PairFile;
 
 /**
  * Checks a mirror's witness, arbiter or fencing against the other nodes before a configuration is
- * applied. An older release would ignore the element, and a node whose protection differs from its
- * peer's cannot continue alone.
+ * applied. A node whose protection differs from its peer's cannot continue alone.
  */
 public record ProtectionCheck(Home home, Cluster cluster) {
     static final String WITNESS = "a witness";
@@ -105,20 +104,19 @@ public record ProtectionCheck(Home home, Cluster cluster) {
         }
     }
 
-    /** Fails unless all these nodes answer and their releases support an arbiter. */
-    public void requireSupport(List<String> nodes) throws CommandFailed {
+    /** Fails unless all these nodes answer. */
+    public void requireReachable(List<String> nodes) throws CommandFailed {
         for (String node : others(nodes)) {
-            ProtectionSupport.require(home, cluster, node, ARBITER);
+            ProtectionSupport.require(home, cluster, node, false);
         }
     }
 
-    /** The same for the protection of this configuration, if it has one. */
+    /** Fails if the configuration has a witness, and the protocol level of a node has none. */
     public void requireSupport(List<String> nodes, @Nullable ModuleConfig config)
             throws CommandFailed {
-        String feature = feature(config);
-        if (feature != null) {
+        if (witness(config) != null) {
             for (String node : others(nodes)) {
-                ProtectionSupport.require(home, cluster, node, feature);
+                ProtectionSupport.require(home, cluster, node, true);
             }
         }
     }
@@ -136,7 +134,7 @@ public record ProtectionCheck(Home home, Cluster cluster) {
             String unreachable =
                     arbiter.isBucket()
                             ? missingCredentials(change, arbiter.name())
-                            : probe(arbiter.name(), ARBITER);
+                            : probe(arbiter.name(), false);
             if (unreachable != null) {
                 reporter.warn("Warning: the arbiter " + unreachable);
             }
@@ -151,7 +149,7 @@ public record ProtectionCheck(Home home, Cluster cluster) {
             return; // No node can be asked, and the protection that is being removed cannot work.
         }
         for (String peer : others(pair)) {
-            checkPeer(change, peer, feature, reporter);
+            checkPeer(change, peer, reporter);
         }
     }
 
@@ -174,9 +172,8 @@ public record ProtectionCheck(Home home, Cluster cluster) {
     /**
      * Only a change needs both nodes: a fence device must be correctable while the peer is down.
      */
-    private void checkPeer(Change change, String peer, @Nullable String feature, Reporter reporter)
-            throws CommandFailed {
-        String unreachable = probe(peer, feature);
+    private void checkPeer(Change change, String peer, Reporter reporter) throws CommandFailed {
+        String unreachable = probe(peer, witness(change.next()) != null);
         if (unreachable == null) {
             if (!change.onBothNodes() && (change.active() == null || change.changesProtection())) {
                 requireSameOn(peer, change, reporter);
@@ -249,23 +246,17 @@ public record ProtectionCheck(Home home, Cluster cluster) {
                 .because(why);
     }
 
-    /**
-     * Returns why the node is unreachable, or null if it answers.
-     *
-     * @param feature what its release must support; null if any release will do
-     */
-    private @Nullable String probe(String node, @Nullable String feature) throws CommandFailed {
+    /** Returns why the node is unreachable, or null if it answers. */
+    private @Nullable String probe(String node, boolean needsWitness) throws CommandFailed {
         try {
-            ProtectionSupport.require(home, cluster, node, feature == null ? ARBITER : feature);
+            ProtectionSupport.require(home, cluster, node, needsWitness);
+            return null;
         } catch (CommandFailed failed) {
-            if (failed.problem().code() != Code.CONFLICT) {
-                return failed.sentence();
-            }
-            if (feature != null) {
+            if (failed.problem().code() == Code.UNSUPPORTED) {
                 throw failed;
             }
+            return failed.sentence();
         }
-        return null;
     }
 
     /** The nodes of the mirror that are in the cluster, as far as they are known. */

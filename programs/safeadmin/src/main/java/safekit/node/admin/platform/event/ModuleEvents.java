@@ -152,10 +152,10 @@ public final class ModuleEvents implements ProcessListener, AutoCloseable {
     }
 
     @Override
-    public synchronized void answered(String module, String state) {
+    public synchronized void answered(String module) {
         ModuleWatch watch = watches.get(module);
         if (watch != null) {
-            watch.answered(state);
+            watch.answered();
         }
     }
 

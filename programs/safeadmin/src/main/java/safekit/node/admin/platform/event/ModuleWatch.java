@@ -17,10 +17,7 @@ import safekit.node.order.WatchWords;
 import safekit.node.store.Dates;
 import safekit.node.store.LogEntry;
 
-/**
- * Follows one module process from its start to its end, on a thread of its own. A process of an
- * older version refuses the request {@code watch}; its states then come from the life checks.
- */
+/** Follows one module process from its start to its end, on a thread of its own. */
 final class ModuleWatch implements EventReceiver.Sink {
     private static final System.Logger LOG = System.getLogger(ModuleWatch.class.getName());
 
@@ -36,8 +33,8 @@ final class ModuleWatch implements EventReceiver.Sink {
     private final CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
     private volatile @Nullable LocalConnection connection;
 
-    /** The state from the latest life check, until the thread takes it. */
-    private @Nullable String pulse;
+    /** Whether the process has answered a life check since the thread last looked. */
+    private boolean hasPulse;
 
     /** When the process ended; 0 while it runs. */
     private long endMicros;
@@ -68,8 +65,8 @@ final class ModuleWatch implements EventReceiver.Sink {
         return reported;
     }
 
-    synchronized void answered(String state) {
-        pulse = state;
+    synchronized void answered() {
+        hasPulse = true;
         notifyAll();
     }
 
@@ -99,45 +96,34 @@ final class ModuleWatch implements EventReceiver.Sink {
 
     /** An answer to a life check shows that the process listens, so nothing is polled here. */
     private void follow() throws InterruptedException {
-        boolean refused = false;
-        for (String state = nextPulse(); state != null; state = nextPulse()) {
-            if (refused) {
-                owner.publish(state(state));
-                continue;
-            }
-            refused = !watch();
+        while (awaitPulse()) {
+            watch();
             if (received) {
                 return; // The stream ends only with the process.
             }
-            if (refused) {
-                owner.replace(module, List.of(state(state)), false);
-                reported.complete(null);
-            }
         }
-        if (!refused && !adopted) {
+        if (!adopted) {
             replayLog();
         }
     }
 
-    /** The state from the next life check; null when the process has ended. */
-    private synchronized @Nullable String nextPulse() throws InterruptedException {
-        while (pulse == null && endMicros == 0) {
+    /** Waits for the next life check. Returns false when the process has ended. */
+    private synchronized boolean awaitPulse() throws InterruptedException {
+        while (!hasPulse && endMicros == 0) {
             wait();
         }
-        String state = endMicros == 0 ? pulse : null;
-        pulse = null;
-        return state;
+        hasPulse = false;
+        return endMicros == 0;
     }
 
-    /** Reads events until the connection ends. Returns false when the process refuses. */
-    private boolean watch() {
+    /** Reads events until the connection ends. */
+    private void watch() {
         try (LocalConnection opened = LocalConnection.to(socket)) {
             connection = opened;
             var receiver = new EventReceiver(EventBuffer.LOCAL, this);
-            return opened.ask(WatchWords.request(!adopted), receiver) == 0;
+            int _ = opened.ask(WatchWords.request(!adopted), receiver);
         } catch (IOException ended) {
             LOG.log(DEBUG, "the event stream of {0} has ended: {1}", module, ended.getMessage());
-            return true;
         }
     }
 

@@ -16,7 +16,6 @@ import safekit.core.base.DisplayState;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.ha.farm.MemberTable;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.core.protocol.local.Refusal;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 import safekit.node.cluster.Cluster;
@@ -26,16 +25,13 @@ import safekit.node.store.Dates;
 
 /**
  * Follows the events of one other node, on a thread of its own. It connects only while the
- * membership reports the node alive, and resumes after the last event. A node that cannot send
- * events is followed through its member table.
+ * membership reports the node alive, and resumes after the last event. In a cluster without a key,
+ * it follows the member table instead.
  */
 final class PeerWatch implements EventReceiver.Sink {
     private static final System.Logger LOG = System.getLogger(PeerWatch.class.getName());
     private static final long FIRST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long MAX_RETRY_NANOS = TimeUnit.SECONDS.toNanos(16);
-
-    /** An older node is asked again when the members change, since it may have been upgraded. */
-    private static final Duration OLDER_NODE_RETRY = Duration.ofSeconds(5);
 
     private final String node;
     private final EventBuffer buffer;
@@ -50,7 +46,6 @@ final class PeerWatch implements EventReceiver.Sink {
     // Only for the thread of this watch.
     private @Nullable String lastId;
     private boolean everReported;
-    private boolean older;
     private long retryNanos = FIRST_RETRY_NANOS;
     private Deadline nextAttempt = Deadline.after(Duration.ZERO);
 
@@ -113,7 +108,6 @@ final class PeerWatch implements EventReceiver.Sink {
         MemberTable table = now.table();
         if (table == null) {
             publishNode(Event.UNREACHABLE, now.silence());
-            older = false;
             retryNanos = FIRST_RETRY_NANOS;
             nextAttempt = Deadline.after(Duration.ZERO);
             return Deadline.never();
@@ -122,28 +116,20 @@ final class PeerWatch implements EventReceiver.Sink {
             publishTable(table, "the cluster has no key; create one with: safekit cluster genkey");
             return Deadline.never();
         }
-        Deadline next = nextAttempt;
         if (nextAttempt.hasPassed()) {
-            older = !follow(now.cluster());
-            nextAttempt = Deadline.after(older ? OLDER_NODE_RETRY : Duration.ofNanos(retryNanos));
-            next = older ? Deadline.never() : nextAttempt;
+            follow(now.cluster());
+            nextAttempt = Deadline.after(Duration.ofNanos(retryNanos));
             retryNanos = Math.min(MAX_RETRY_NANOS, 2 * retryNanos);
         }
-        if (older) {
-            publishTable(table, "it runs an older version");
-        }
-        return next;
+        return nextAttempt;
     }
 
-    /** Reads events until the connection ends. Returns false when the node has no event stream. */
-    private boolean follow(Cluster cluster) {
+    /** Reads events until the connection ends. */
+    private void follow(Cluster cluster) {
         var receiver = new EventReceiver(node, this);
         String reason = "the connection to its safeadmin has ended";
         try (MessageChannel opened = connector.connect(cluster, node)) {
             if (use(opened, cluster) && opened.ask(request(cluster), receiver) != 0) {
-                if (Refusal.UNKNOWN_OPERATION.isIn(receiver.error())) {
-                    return false;
-                }
                 reason = receiver.error();
             }
         } catch (CommandFailed e) {
@@ -155,7 +141,6 @@ final class PeerWatch implements EventReceiver.Sink {
             lastId = receiver.lastId();
         }
         publishNode(Event.UNREACHABLE, reason);
-        return true;
     }
 
     private Request request(Cluster cluster) {

@@ -27,9 +27,6 @@ final class Invitation implements Answer.Handler {
     /** With this word, {@link #WHO} also answers with a line of this word and the node's time. */
     static final String CLOCK = "clock=";
 
-    /** The reply to any command that a node without a cluster does not accept. */
-    static final String NOT_ALLOWED = "this node is in no cluster yet and refuses this command";
-
     /** Letters and digits that are hard to confuse. */
     private static final String ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 
@@ -84,7 +81,7 @@ final class Invitation implements Answer.Handler {
             return 0;
         }
         if (!Catalog.is(operation, Trait.OPEN_TO_INVITER)) {
-            answer.error(NOT_ALLOWED);
+            answer.error("this node is in no cluster yet and refuses this command");
             return 1;
         }
         return here.answer(request, answer);

@@ -127,12 +127,6 @@ public final class InvitedNode implements NodeSession {
                 .advise("run %s there", "safekit cluster invite");
     }
 
-    /** Whether this failure says that the node accepts the request only once it has joined. */
-    public static boolean isTooEarly(CommandFailed failure) {
-        return failure.sentence().contains(Invitation.NOT_ALLOWED);
-    }
-
-    /** The difference is zero if the node's release does not report its clock. */
     public ClockDifference clock() {
         return clock;
     }
@@ -149,6 +143,16 @@ public final class InvitedNode implements NodeSession {
     /** The address of this machine through which the node is reached. */
     public String ownAddress() throws IOException {
         return connection.ownAddress();
+    }
+
+    @Override
+    public String node() {
+        return hostName;
+    }
+
+    @Override
+    public int level() {
+        return connection.peerLevel();
     }
 
     @Override

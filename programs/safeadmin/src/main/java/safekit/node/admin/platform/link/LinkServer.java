@@ -48,12 +48,6 @@ public final class LinkServer implements AutoCloseable {
      */
     private static final int MAX_SERVED = 128;
 
-    /**
-     * How long a caller has to authenticate. One of an earlier release does that with its first
-     * request, which may wait for its connections to other nodes.
-     */
-    private static final Duration TO_AUTHENTICATE = Duration.ofSeconds(30);
-
     private static final String DEADLINE = "deadline=";
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CLOSE_CHECK = Duration.ofMillis(20);
@@ -74,7 +68,7 @@ public final class LinkServer implements AutoCloseable {
     }
 
     LinkServer(int port, SequencedMap<ClusterKey, Answer.Handler> handlers) throws IOException {
-        this(port, handlers, TO_AUTHENTICATE);
+        this(port, handlers, LinkConnection.PATIENCE);
     }
 
     LinkServer(int port, SequencedMap<ClusterKey, Answer.Handler> handlers, Duration toAuthenticate)

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -18,13 +17,13 @@ import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Done;
+import safekit.api.Operation;
 import safekit.api.Result;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.core.diagnostics.status.Member;
 import safekit.core.diagnostics.status.MemberText;
 import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.core.protocol.local.Refusal;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
@@ -90,27 +89,11 @@ public record NodeClient(
         return askText(node, sender.apply(step), new CompletableFuture<>());
     }
 
-    /** A request to one node, for {@link #ifKnown}. */
-    public interface Question<R> {
-        R ask() throws IOException, CommandFailed;
-    }
-
-    /** Empty if the node runs an earlier release that lacks the operation. */
-    public static <R> Optional<R> ifKnown(Question<R> question) throws IOException, CommandFailed {
-        try {
-            return Optional.of(question.ask());
-        } catch (CommandFailed failed) {
-            if (Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
-                return Optional.empty();
-            }
-            throw failed;
+    /** Whether the node's protocol level has the operation. Fails if the node is unreachable. */
+    public boolean supports(String node, Operation<?> operation) throws IOException, CommandFailed {
+        try (NodeSession session = open(node)) {
+            return session.supports(operation);
         }
-    }
-
-    /** Returns false if the node lacks the operation. */
-    public boolean runIfKnown(String node, Arguments<?> step, Duration timeout)
-            throws IOException, CommandFailed {
-        return ifKnown(() -> run(node, step, timeout)).isPresent();
     }
 
     /**

@@ -19,7 +19,6 @@ import safekit.core.protocol.wire.ClusterKey;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.Home;
 import safekit.node.local.LinkConnection;
-import safekit.node.local.MessageChannel;
 import safekit.node.socket.HostNames;
 
 /** Reaches the daemons of the other nodes of a cluster. Immutable. */
@@ -62,16 +61,16 @@ public final class NodeConnector {
      * Connects to a node on the first lan on which it answers. The lan for commands comes first.
      * The sentence of a failure names each address and what went wrong there.
      */
-    public MessageChannel connect(String node) throws CommandFailed {
+    public LinkConnection connect(String node) throws CommandFailed {
         return connect(node, TO_CONNECT, LinkConnection.PATIENCE);
     }
 
     /** Like {@link #connect}, but the lans share this time, so that a dead one hides no other. */
-    public MessageChannel connectWithin(String node, Duration limit) throws CommandFailed {
+    public LinkConnection connectWithin(String node, Duration limit) throws CommandFailed {
         return connect(node, limit.dividedBy(Math.max(1, addresses(node).size())), limit);
     }
 
-    private MessageChannel connect(String node, Duration toConnect, Duration toGreet)
+    private LinkConnection connect(String node, Duration toConnect, Duration toGreet)
             throws CommandFailed {
         var lans = new ArrayList<>(List.of(config.commandLan()));
         lans.addAll(config.lans());
@@ -93,7 +92,8 @@ public final class NodeConnector {
             } catch (Refused e) {
                 String zip = home.cluster().resolve("cluster.zip").toString();
                 throw new CommandFailed(
-                        Code.FORBIDDEN, Mismatch.ofRemoteCommand(node, e.refusal(), zip));
+                        e.reason() == Refusal.Reason.TOO_OLD ? Code.UNSUPPORTED : Code.FORBIDDEN,
+                        Mismatch.ofRemoteCommand(node, e.refusal(), zip));
             }
         }
         throw new CommandFailed(
@@ -109,7 +109,7 @@ public final class NodeConnector {
      * Connects with the cluster's key, or else with the former one: a node that was off when the
      * key changed still has that.
      */
-    private MessageChannel open(
+    private LinkConnection open(
             String node, InetSocketAddress address, Duration toConnect, Duration toGreet)
             throws IOException, Refused {
         try {

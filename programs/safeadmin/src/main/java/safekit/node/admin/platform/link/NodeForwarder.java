@@ -48,9 +48,7 @@ public record NodeForwarder(NodeClient client, Handlers handlers, KnownNodes kno
             throw CommandFailed.invalid(name + " changes both nodes of the mirror by itself")
                     .advise("run it on one of them, without -H");
         }
-        boolean json =
-                call.get(Common.OUTPUT).equals("json")
-                        && !call.operation().is(Trait.JSON_WITH_BANNERS);
+        boolean json = call.get(Common.OUTPUT).equals("json");
         Role role = call.caller().role();
         Arguments<?> forwarded =
                 call.arguments()

@@ -5,17 +5,22 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Operation;
 import safekit.api.Problem.Code;
+import safekit.api.catalog.ProtocolLevels;
+import safekit.core.protocol.link.LinkHandshake;
 import safekit.core.protocol.local.LocalMessage;
 import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
+import safekit.node.local.LinkConnection;
 import safekit.node.local.MessageChannel;
 import safekit.node.local.Reporter;
 
@@ -28,6 +33,33 @@ public interface NodeSession extends AutoCloseable {
      * exit code.
      */
     int ask(Request request, Consumer<Output> sink) throws IOException;
+
+    /** Names the node in messages. */
+    String node();
+
+    /** The protocol level that the node has announced. */
+    int level();
+
+    default boolean supports(Operation<?> operation) {
+        return level() >= ProtocolLevels.neededFor(List.of(operation.name()));
+    }
+
+    /** Fails with {@link Code#UNSUPPORTED} if the node's level is too low for the request. */
+    default void requireLevel(Request request) throws CommandFailed {
+        if (level() < ProtocolLevels.neededFor(request.arguments())) {
+            throw previousRelease(
+                    node(), "this request (%s)".formatted(request.arguments().getFirst()));
+        }
+    }
+
+    /** The refusal of something that a node's protocol level lacks. */
+    static CommandFailed previousRelease(String node, String what) {
+        return new CommandFailed(
+                        Code.UNSUPPORTED,
+                        "%s still runs the previous release of SafeKit, which does not support %s"
+                                .formatted(node, what))
+                .advise("finish the upgrade with %s", "safekit upgrade run");
+    }
 
     /** Ends the session. The node learns that nobody waits for an answer any more. */
     @Override
@@ -90,6 +122,7 @@ public interface NodeSession extends AutoCloseable {
 
     /** The same, but passes the standard output on as it comes. */
     default void call(Request request, Consumer<Output> out) throws IOException, CommandFailed {
+        requireLevel(request);
         var errors = new ByteArrayOutputStream();
         int code =
                 ask(
@@ -142,7 +175,7 @@ public interface NodeSession extends AutoCloseable {
 
         /** If the node does not answer, the failure names it. */
         public NodeSession open(String node) throws CommandFailed {
-            return isHere(node) ? here(here, user) : new There(others.connect(node), this);
+            return isHere(node) ? here(here, user) : new There(node, others.connect(node), this);
         }
 
         /** Runs a single request on the node, as {@link NodeSession#call} does. */
@@ -153,8 +186,10 @@ public interface NodeSession extends AutoCloseable {
         }
 
         /** Like {@link #open}, with a limit for connecting. */
-        NodeSession openWithin(String node, Duration limit) throws CommandFailed {
-            return isHere(node) ? open(node) : new There(others.connectWithin(node, limit), this);
+        public NodeSession openWithin(String node, Duration limit) throws CommandFailed {
+            return isHere(node)
+                    ? open(node)
+                    : new There(node, others.connectWithin(node, limit), this);
         }
     }
 
@@ -168,6 +203,16 @@ public interface NodeSession extends AutoCloseable {
         private Here(Answer.Handler handler, String user) {
             this.handler = handler;
             this.user = user;
+        }
+
+        @Override
+        public String node() {
+            return "this node";
+        }
+
+        @Override
+        public int level() {
+            return LinkHandshake.LEVEL;
         }
 
         @Override
@@ -214,7 +259,12 @@ public interface NodeSession extends AutoCloseable {
     }
 
     /** Runs commands on another node, over a connection to its safeadmin. */
-    record There(MessageChannel connection, Opener opener) implements NodeSession {
+    record There(String node, LinkConnection connection, Opener opener) implements NodeSession {
+        @Override
+        public int level() {
+            return connection.peerLevel();
+        }
+
         @Override
         public int ask(Request request, Consumer<Output> sink) throws IOException {
             var arguments = new ArrayList<>(request.arguments());

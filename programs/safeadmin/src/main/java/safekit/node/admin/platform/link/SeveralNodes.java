@@ -130,6 +130,7 @@ record SeveralNodes(NodeSession.Opener sessions) {
         private int code() {
             try (NodeSession session = sessions.open(node)) {
                 open = session;
+                session.requireLevel(request);
                 return session.ask(
                         sessions.isHere(node)
                                 ? request
@@ -137,6 +138,9 @@ record SeveralNodes(NodeSession.Opener sessions) {
                         this::enqueue);
             } catch (CommandFailed e) {
                 fail(e);
+                if (e.problem().code() == Code.UNSUPPORTED) {
+                    return e.exitCode();
+                }
             } catch (IOException e) {
                 fail(
                         new CommandFailed(
@@ -181,7 +185,7 @@ record SeveralNodes(NodeSession.Opener sessions) {
                 return json.keySet().equals(Set.of("problem"))
                         ? new NodeResults.Entry(node, code, null, json.get("problem"), null)
                         : new NodeResults.Entry(node, code, json, null, null);
-            } catch (IOException olderVersion) {
+            } catch (IOException notJson) {
                 return new NodeResults.Entry(node, code, null, null, output);
             }
         }

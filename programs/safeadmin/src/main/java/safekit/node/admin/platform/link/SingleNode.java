@@ -11,7 +11,6 @@ import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
-import safekit.api.catalog.JobOperations;
 import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.concurrent.Deadline;
@@ -31,7 +30,6 @@ final class SingleNode {
     private final Answer answer;
     private volatile boolean timedOut;
     private boolean hasJson;
-    private boolean hasText;
     private boolean insideLine;
 
     SingleNode(NodeSession.Opener sessions, String node, Answer answer) {
@@ -45,18 +43,15 @@ final class SingleNode {
         boolean isAction = arguments.operation().kind() == Operation.Kind.ACTION;
         boolean mayHaveRun = false;
         try (NodeSession session = sessions.openWithin(node, QUICK)) {
-            // An older version would run the action without checking the expected state.
-            Request probe = Request.of(request.user(), JobOperations.SUPPORTED.name());
-            if (isAction && ask(session, probe, QUICK, _ -> {}) != 0) {
-                throw unsupported(arguments);
-            }
+            session.requireLevel(request);
             mayHaveRun = isAction;
             Request timely = LinkServer.within(LinkConnection.PATIENCE, request);
             int code = ask(session, timely, timeout(arguments), this::relay);
             boolean emptyStream =
                     arguments.operation().kind() == Operation.Kind.STREAM && code == 0;
-            if (hasText || !(hasJson || emptyStream)) {
-                throw unsupported(arguments);
+            if (!hasJson && !emptyStream) {
+                throw new CommandFailed(Code.FAILED, node + " has answered without a result")
+                        .advise("see %s", "safekit -H %s cmdlog".formatted(node));
             }
             return code;
         } catch (IOException e) {
@@ -117,23 +112,10 @@ final class SingleNode {
             return;
         }
         if (output.stream() == 1) {
-            hasText |= !hasJson && bytes[0] != '{';
-            if (hasText) {
-                return;
-            }
             hasJson = true;
             insideLine = bytes[bytes.length - 1] != '\n';
         }
         answer.pass(output);
-    }
-
-    private CommandFailed unsupported(Arguments<?> arguments) {
-        return new CommandFailed(
-                        Code.UNSUPPORTED,
-                        "%s cannot run %s for the REST API"
-                                .formatted(node, arguments.operation().name()))
-                .because("it has an older version of SafeKit")
-                .advise("upgrade that node, or use the safekit command there");
     }
 
     private CommandFailed lost(IOException cause, boolean mayHaveRun) {

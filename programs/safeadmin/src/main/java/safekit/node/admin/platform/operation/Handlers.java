@@ -15,7 +15,6 @@ import safekit.api.Problem.Code;
 import safekit.api.Result;
 import safekit.api.catalog.Catalog;
 import safekit.core.base.Check;
-import safekit.core.protocol.local.Refusal;
 
 /** The handler of each operation. All are registered before the first request arrives. */
 public final class Handlers {
@@ -155,7 +154,7 @@ public final class Handlers {
         }
     }
 
-    static CommandFailed unavailable(String name) {
-        return new CommandFailed(Code.UNSUPPORTED, Refusal.UNKNOWN_OPERATION.of(name));
+    public static CommandFailed unavailable(String name) {
+        return new CommandFailed(Code.UNSUPPORTED, name + " is not available in this version");
     }
 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +11,6 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
-import safekit.core.protocol.local.Refusal;
 import safekit.core.web.SharedState;
 import safekit.linux.concurrent.Interrupts;
 import safekit.linux.concurrent.Threads;
@@ -38,12 +36,6 @@ final class EntryExchange implements AutoCloseable {
 
     /** The state with which each node has last answered. */
     private final Map<String, SharedState> known = new ConcurrentHashMap<>();
-
-    /** Nodes whose version lacks the exchange. They begin one themselves after their upgrade. */
-    private final Set<String> older = ConcurrentHashMap.newKeySet();
-
-    /** Nodes whose last answer had an earlier revision. */
-    private final Set<String> outdated = ConcurrentHashMap.newKeySet();
 
     /** Whether this node is restricted, and has changes that the others have not accepted. */
     private volatile boolean hasOwnChanges;
@@ -72,13 +64,7 @@ final class EntryExchange implements AutoCloseable {
 
     void forgetNodes() {
         known.clear();
-        older.clear();
-        outdated.clear();
         wake();
-    }
-
-    List<String> outdatedNodes() {
-        return outdated.stream().sorted().toList();
     }
 
     /** Lets the accounts of an existing cluster win against those of the node that joins it. */
@@ -106,7 +92,6 @@ final class EntryExchange implements AutoCloseable {
         if (members.nodes().isEmpty()) {
             throw new CommandFailed(Problem.Code.CONFLICT, "the cluster is not configured");
         }
-        older.clear();
         merge(members, sender, EntryStore.decode(encoded));
         return EntryStore.encode(shownTo(sender, store.state()));
     }
@@ -150,11 +135,8 @@ final class EntryExchange implements AutoCloseable {
         Map<String, String> failures = exchangeWithAll();
         failures.forEach((node, reason) ->
                 reporter.warn(
-                        Refusal.UNKNOWN_OPERATION.isIn(reason)
-                                ? "%s runs a version without the web service. It gets the web accounts and settings after its upgrade."
-                                        .formatted(node)
-                                : "%s keeps its former web accounts and settings until it can be reached: %s"
-                                        .formatted(node, reason)));
+                        "%s keeps its former web accounts and settings until it can be reached: %s"
+                                .formatted(node, reason)));
         if (hasOwnChanges) {
             reporter.warn(
                     "Warning: this node is restricted, so the other nodes do not take its changes of accounts and settings. Make them on a node with full access.");
@@ -181,13 +163,7 @@ final class EntryExchange implements AutoCloseable {
             String own = EntryStore.encode(shownTo(restrictedNode, ours));
             SharedState theirs;
             try {
-                String answer = peers.exchange(node, own);
-                theirs = EntryStore.decode(answer);
-                if (EntryStore.isOutdated(answer)) {
-                    outdated.add(node);
-                } else {
-                    outdated.remove(node);
-                }
+                theirs = EntryStore.decode(peers.exchange(node, own));
             } catch (IOException | CommandFailed e) {
                 failures.put(node, String.valueOf(e.getMessage()));
                 continue;
@@ -278,16 +254,7 @@ final class EntryExchange implements AutoCloseable {
         try {
             List<String> online = peers.online();
             known.keySet().retainAll(online);
-            older.retainAll(online);
-            List<String> due =
-                    differing(online.stream().filter(node -> !older.contains(node)).toList());
-            Map<String, String> failures = exchangeWith(due, peers.members());
-            failures.forEach((node, reason) -> {
-                if (Refusal.UNKNOWN_OPERATION.isIn(reason)) {
-                    older.add(node);
-                }
-            });
-            failures.values().removeIf(reason -> Refusal.UNKNOWN_OPERATION.isIn(reason));
+            Map<String, String> failures = exchangeWith(differing(online), peers.members());
             return failures.isEmpty() ? "" : failures.toString();
         } catch (IOException e) {
             return e.toString();

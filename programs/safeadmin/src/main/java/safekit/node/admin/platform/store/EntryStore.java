@@ -25,7 +25,7 @@ import safekit.node.admin.platform.operation.Json;
 public final class EntryStore {
     private static final int FORMAT = 1;
 
-    /** Since revision 1, nodes enforce the limits of API keys and {@code user logout}. */
+    /** A node of protocol level 1 warns of a node that sends no revision. */
     private static final int REVISION = 1;
 
     /** The state must fit into one message between daemons. */
@@ -50,7 +50,7 @@ public final class EntryStore {
     /**
      * What nodes send to each other.
      *
-     * @param revision which entries the sender understands; null before revision 1
+     * @param revision not read
      */
     public record Message(int format, SharedState shared, @Nullable Integer revision) {}
 
@@ -176,11 +176,6 @@ public final class EntryStore {
 
     static String encode(SharedState state) {
         return Json.write(new Message(FORMAT, state, REVISION));
-    }
-
-    /** Whether the sender of this message passes on entries that it does not understand. */
-    static boolean isOutdated(String text) throws IOException {
-        return Objects.requireNonNullElse(parse(Message.class, text).revision(), 0) < REVISION;
     }
 
     static SharedState decode(String text) throws IOException {

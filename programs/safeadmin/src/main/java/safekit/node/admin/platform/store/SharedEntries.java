@@ -102,11 +102,6 @@ public final class SharedEntries implements AutoCloseable {
         return exchange.exchangeWithAll(isAsked);
     }
 
-    /** The nodes whose version cannot enforce the limits of API keys or {@code user logout}. */
-    public List<String> outdatedNodes() {
-        return exchange.outdatedNodes();
-    }
-
     public boolean isReadable() {
         try {
             SharedState _ = store.state();

@@ -84,14 +84,13 @@ public final class MembershipPublisher {
         String[] lines = answer.replaceFirst("\n$", "").split("\n", 2);
         String[] first = lines[0].split(" ", -1);
         if (first.length >= 3) {
-            listener.answered(module, first[1] + " " + first[2]);
+            listener.answered(module);
         }
         for (String word : first) {
             if (word.startsWith(CLUSTER)) {
                 recordCluster(module, word.substring(CLUSTER.length()));
             }
         }
-        // A process of an older version does not send the second line.
         boolean changed = lines.length == 2 && !lines[1].equals(conditions.put(module, lines[1]));
         if (silent.remove(module) != null || changed) {
             onChange.run();

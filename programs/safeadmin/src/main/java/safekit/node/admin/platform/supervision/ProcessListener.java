@@ -5,12 +5,8 @@ public interface ProcessListener {
     /** A process of the module was started or adopted. */
     default void started(String module) {}
 
-    /**
-     * The process has answered a life check.
-     *
-     * @param state such as {@code PRIM Ready}
-     */
-    default void answered(String module, String state) {}
+    /** The process has answered a life check. */
+    default void answered(String module) {}
 
     /** The process has ended or was killed. This may be reported twice. */
     default void ended(String module) {}

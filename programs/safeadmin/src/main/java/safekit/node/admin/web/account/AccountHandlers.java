@@ -153,11 +153,6 @@ public record AccountHandlers(Accounts accounts, SharedEntries entries) {
         entries.put(SessionStamps.logoutKey(name), UUID.randomUUID().toString());
         call.step("Ended any sessions of " + (name == null ? "all users" : name));
         entries.distribute(call);
-        for (String node : entries.outdatedNodes()) {
-            call.warn(
-                    "%s runs an older version, so the sessions there stay open. To end them, upgrade that node."
-                            .formatted(node));
-        }
     }
 
     /** Fails if the user is the only Admin with a password, or the only Admin at all. */
@@ -199,7 +194,6 @@ public record AccountHandlers(Accounts accounts, SharedEntries entries) {
         var limits = new KeyLimits(expiry(call), scope(call, role));
         String token = accounts.change(() -> accounts.keys().create(name, role, limits));
         entries.distribute(call);
-        warnOfOutdatedNodes(call, limits);
         return new NewApiKey(
                 name, role, token, expiryText(limits), limits.modules(), call.warnings());
     }
@@ -252,17 +246,6 @@ public record AccountHandlers(Accounts accounts, SharedEntries entries) {
         return modules;
     }
 
-    private void warnOfOutdatedNodes(Call call, KeyLimits limits) {
-        if (limits.equals(KeyLimits.NONE)) {
-            return;
-        }
-        for (String node : entries.outdatedNodes()) {
-            call.warn(
-                    "%s runs a version that cannot enforce an expiry or a scope. It refuses this key until it is upgraded."
-                            .formatted(node));
-        }
-    }
-
     private static @Nullable String expiryText(KeyLimits limits) {
         return limits.expires() == null ? null : limits.expires().toString();
     }
@@ -272,9 +255,7 @@ public record AccountHandlers(Accounts accounts, SharedEntries entries) {
         accounts.keys().require(name);
         entries.distribute(call);
         for (ApiKeys.Key key : accounts.keys().all()) {
-            if (key.name().equals(name)) {
-                warnOfOutdatedNodes(call, key.limits());
-            }
+            if (key.name().equals(name)) {}
         }
     }
 

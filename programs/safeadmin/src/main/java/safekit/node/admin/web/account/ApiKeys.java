@@ -21,10 +21,7 @@ import safekit.node.admin.platform.store.EntryStore;
 record ApiKeys(EntryStore store) {
     private static final String PREFIX = "apikey/";
 
-    /**
-     * Begins the entry of a key with limits. Versions that cannot enforce them expect a role there,
-     * so they refuse the key.
-     */
+    /** Begins the entry of a key with limits. */
     private static final String LIMITED = "limited ";
 
     private static final String NO_LIMIT = "*";

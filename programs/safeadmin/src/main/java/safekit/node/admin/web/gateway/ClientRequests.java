@@ -20,10 +20,10 @@ import safekit.api.catalog.EventOperations;
 import safekit.api.web.DataLoss;
 import safekit.api.web.Envelope;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.core.protocol.local.Refusal;
 import safekit.node.admin.platform.link.NodeForwarder;
 import safekit.node.admin.platform.link.NodeNames;
 import safekit.node.admin.platform.operation.Dispatcher;
+import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.local.Answer;
@@ -91,9 +91,7 @@ record ClientRequests(
     private Arguments<?> parse(Exchange exchange) throws CommandFailed {
         Operation<?> operation = Catalog.find(exchange.operationName());
         if (operation == null) {
-            throw new CommandFailed(
-                    Code.UNSUPPORTED,
-                    Refusal.UNKNOWN_OPERATION.of(WebArguments.printable(exchange.operationName())));
+            throw Handlers.unavailable(WebArguments.printable(exchange.operationName()));
         }
         Arguments<?> arguments = WebArguments.parse(operation, exchange.request().arguments());
         if (isForwarded(arguments)
@@ -101,7 +99,7 @@ record ClientRequests(
                 && isThisNode(arguments.get(Common.NODES))) {
             arguments = arguments.with(Common.NODES, null);
         }
-        // Only a plain answer has the check that the other node understands an expected state.
+        // On several nodes, the first action would change the states that the others expect.
         if (arguments.has(Common.EXPECTED_STATE)
                 && isForwarded(arguments)
                 && !NodeForwarder.wantsPlainAnswer(arguments)) {

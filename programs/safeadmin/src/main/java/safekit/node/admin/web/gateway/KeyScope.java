@@ -20,7 +20,7 @@ import safekit.node.local.Answer;
 
 /**
  * Keeps an API key to its modules. The node that receives the request does all checks, so they also
- * hold for requests that it forwards to a node of an older version.
+ * hold for requests that it forwards.
  */
 final class KeyScope {
     private static final Set<Operation<?>> ABOUT_A_JOB =

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +27,6 @@ import safekit.api.job.JobSummary.State;
 import safekit.core.diagnostics.message.Message;
 import safekit.node.event.EventBuffer;
 import safekit.node.home.Home;
-import safekit.node.local.LocalServer;
 import safekit.node.store.ModuleLog;
 
 class EventBusTest {
@@ -120,21 +118,6 @@ class EventBusTest {
         publishJob(2, State.RUNNING);
         stream.get(2, TimeUnit.MINUTES);
         assertThat(events).isEmpty();
-    }
-
-    @Test
-    void a_process_that_refuses_to_be_watched_is_followed_through_its_life_checks()
-            throws Exception {
-        Home home = home();
-        try (ModuleEvents modules = modules(home);
-                var _ = LocalServer.openForRoot(home.module("db").socket(), (_, _) -> 1)) {
-            for (String state : List.of("WAIT Transient", "ALONE Ready")) {
-                modules.answered("db", state);
-                assertThat(await(events, Event.Type.STATE).state()).isEqualTo(state);
-            }
-            modules.ended("db");
-            assertThat(await(events, Event.Type.STATE).state()).isEqualTo("STOP NotReady");
-        }
     }
 
     @Test

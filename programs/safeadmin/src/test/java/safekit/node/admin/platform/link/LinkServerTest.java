@@ -20,11 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.core.protocol.link.LinkHandshake;
-import safekit.core.protocol.link.LinkSeal;
-import safekit.core.protocol.local.LocalCodec;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.wire.ClusterKey;
 import safekit.core.protocol.wire.KeyExchange;
+import safekit.core.protocol.wire.Sealer;
 import safekit.node.local.LinkConnection;
 
 /** Callers that have not authenticated yet cannot keep other nodes from sending commands. */
@@ -92,11 +91,11 @@ class LinkServerTest {
     }
 
     @Test
-    void a_large_first_message_is_refused_before_it_arrives() throws Exception {
+    void a_first_message_that_is_not_empty_is_refused_before_it_arrives() throws Exception {
         listen(LONG);
         Socket socket = connect();
         ClusterKey _ = greet(socket);
-        new DataOutputStream(socket.getOutputStream()).writeInt(LocalCodec.MAX_BODY_BYTES);
+        new DataOutputStream(socket.getOutputStream()).writeInt(Sealer.TAG + 1);
         assertThat(socket.getInputStream().read()).isEqualTo(-1);
     }
 
@@ -107,9 +106,9 @@ class LinkServerTest {
         LinkConnection authenticated = call();
         Socket socket = connect();
         ClusterKey _ = greet(socket);
-        new DataOutputStream(socket.getOutputStream()).writeInt(1000);
-        socket.setSoTimeout(100);
-        assertThatThrownBy(() -> trickle(socket, 300)).isInstanceOf(IOException.class);
+        new DataOutputStream(socket.getOutputStream()).writeInt(Sealer.TAG);
+        socket.setSoTimeout(1000);
+        assertThatThrownBy(() -> trickle(socket, Sealer.TAG - 1)).isInstanceOf(IOException.class);
         assertThat(ask(authenticated)).isEqualTo(EXIT);
     }
 
@@ -123,20 +122,5 @@ class LinkServerTest {
                 sent++;
             }
         }
-    }
-
-    @Test
-    void a_caller_of_an_earlier_release_authenticates_with_its_first_request() throws Exception {
-        listen(LONG);
-        Socket socket = connect();
-        ClusterKey agreed = greet(socket);
-        byte[] request =
-                new LinkSeal(agreed, true).seal(LocalCodec.encode(Request.of("root", "state")));
-        var out = new DataOutputStream(socket.getOutputStream());
-        out.writeInt(request.length);
-        out.write(request);
-        var in = new DataInputStream(socket.getInputStream());
-        byte[] answer = in.readNBytes(in.readInt());
-        assertThat(new LinkSeal(agreed, false).open(answer).hasRemaining()).isTrue();
     }
 }

@@ -255,7 +255,7 @@ class SeveralNodesTest {
     }
 
     @Test
-    void json_has_a_result_a_problem_or_the_text_of_an_older_version_for_each_node()
+    void json_has_a_result_a_problem_or_other_text_for_each_node()
             throws IOException, CommandFailed {
         Answer.Handler here =
                 (_, answer) -> {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -121,19 +120,8 @@ class SingleNodeTest implements MessageChannel {
     }
 
     @Test
-    void an_older_node_is_unsupported_and_gets_no_action() {
-        List<String> received = new CopyOnWriteArrayList<>();
-        node2 =
-                (request, answer) -> {
-                    String name = request.arguments().getFirst();
-                    received.add(name);
-                    answer.line("text");
-                    return name.equals(JobOperations.SUPPORTED.name()) ? 1 : 0;
-                };
-
-        assertFails(JobOperations.LIST.arguments(), Code.UNSUPPORTED);
-        assertFails(STOP, Code.UNSUPPORTED);
-        assertThat(received).doesNotContain("stop");
+    void an_answer_without_a_result_is_a_failure() {
+        assertFails(STOP, Code.FAILED);
     }
 
     @Test

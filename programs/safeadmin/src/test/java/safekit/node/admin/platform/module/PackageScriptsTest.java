@@ -153,12 +153,28 @@ class PackageScriptsTest {
     }
 
     @Test
-    void safenotif_stops_before_a_change_of_version_and_starts_after_it() throws Exception {
+    void safenotif_restarts_after_a_change_of_version() throws Exception {
         write("var/notifications/enabled", "1\n");
-        assertThat(run("prerm", "upgrade", "2").calls())
-                .containsExactly("systemctl stop safenotif.service");
         assertThat(run("postinst", "configure", "1").calls())
                 .endsWith("systemctl restart safenotif.service");
+    }
+
+    @Test
+    void a_release_before_the_previous_one_is_replaced_only_while_it_is_stopped() throws Exception {
+        assertThat(run("preinst", "upgrade", "1").code()).isZero();
+        Process daemon = safeadmin();
+        try {
+            Outcome refused = run("preinst", "upgrade", "1");
+            assertThat(refused.code()).isEqualTo(1);
+            assertThat(refused.said()).contains("previous release", "systemctl stop safeadmin\n");
+            assertThat(run("preinst", "install").code()).as("over a tree").isEqualTo(1);
+            assertThat(run("preinst", "abort-upgrade", "1").code()).isZero();
+
+            write("safe/private/bin/trust", "");
+            assertThat(run("preinst", "upgrade", "1").code()).isZero();
+        } finally {
+            daemon.destroy();
+        }
     }
 
     @Test

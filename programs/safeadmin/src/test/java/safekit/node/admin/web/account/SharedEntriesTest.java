@@ -257,26 +257,11 @@ class SharedEntriesTest {
     }
 
     @Test
-    void an_older_node_is_a_warning_and_does_not_hold_back_the_others() throws Exception {
-        cluster.configure("a", "b", "c");
-        b.older = true;
-
-        setUp(a);
-
-        assertThat(a.warnings).singleElement().asString().contains("after its upgrade");
-        assertAllHaveThoseOf(a, c);
-    }
-
-    @Test
-    void limits_and_logouts_reach_all_nodes_and_a_node_that_ignores_them_is_named()
-            throws Exception {
+    void limits_and_logouts_reach_all_nodes() throws Exception {
         cluster.configure("a", "b", "c");
         setUp(a);
-        b.withoutRevision = true;
         var create =
                 AccountOperations.KEY_CREATE.arguments().with(AccountOperations.ROLE, "Control");
-        var _ = a.run(create.with(AccountOperations.KEY_NAME, "plain"));
-        assertThat(a.warnings).isEmpty();
 
         String token =
                 a.run(
@@ -285,9 +270,6 @@ class SharedEntriesTest {
                         .token();
         assertThat(c.accounts.byApiKey(token))
                 .isEqualTo(new Account("ci", Role.CONTROL, new KeyLimits(null, List.of("db"))));
-        // Released versions accept every entry that begins with a role, whatever follows.
-        assertThat(b.entries.get("apikey/plain")).matches("Control \\w{64} \\S+");
-        assertThat(b.entries.get("apikey/ci")).startsWith("limited ");
 
         List<String> stamp = c.accounts.sessionStamp("ann", c.accounts.config());
         var _ =
@@ -296,7 +278,7 @@ class SharedEntriesTest {
                                 .arguments()
                                 .with(AccountOperations.SESSION_USER, "ann"));
         assertThat(c.accounts.sessionStamp("ann", c.accounts.config())).isNotEqualTo(stamp);
-        assertThat(a.warnings).hasSize(2).allMatch(warning -> warning.startsWith("b runs "));
+        assertThat(a.warnings).isEmpty();
     }
 
     @Test

@@ -56,10 +56,6 @@ final class TestCluster implements AutoCloseable {
         final Accounts accounts;
         final List<String> warnings = new CopyOnWriteArrayList<>();
         volatile boolean off;
-        volatile boolean older;
-
-        /** Answers like the versions that cannot enforce the limits of API keys. */
-        volatile boolean withoutRevision;
 
         private final Handlers handlers = new Handlers();
 
@@ -111,12 +107,7 @@ final class TestCluster implements AutoCloseable {
             if (off || other.off) {
                 throw new CommandFailed(Problem.Code.UNREACHABLE, node + " does not answer");
             }
-            if (other.older) {
-                throw new CommandFailed(
-                        Problem.Code.FAILED, "web exchange is not available in this version");
-            }
-            String answer = other.entries.receive(state, null);
-            return other.withoutRevision ? answer.replaceFirst(",\"revision\":[0-9]+", "") : answer;
+            return other.entries.receive(state, null);
         }
 
         @Override

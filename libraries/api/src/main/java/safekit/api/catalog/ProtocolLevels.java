@@ -1,0 +1,65 @@
+package safekit.api.catalog;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import safekit.api.Operation;
+import safekit.api.Parameter;
+import safekit.core.protocol.link.LinkHandshake;
+
+/**
+ * What this release has added to the requests between nodes, and so cannot ask of a node that runs
+ * the previous one (docs/protocol/orders.md). Each release begins with empty lists.
+ */
+public final class ProtocolLevels {
+    private static final Set<String> NEW_OPERATIONS =
+            Stream.<Operation<?>>of(
+                            ChangeOperations.ALLOW_UNENCRYPTED,
+                            ChangeOperations.DECLARE_LOCAL,
+                            ChangeOperations.INTERRUPTION,
+                            ClusterOperations.RESTRICT,
+                            ClusterOperations.RESTRICT_UNUSED,
+                            ClusterOperations.TRUST,
+                            ControlOperations.KEEP,
+                            ControlOperations.KEEP_FACTS,
+                            ControlOperations.KEEP_HERE,
+                            ControlOperations.KEEP_YIELD,
+                            InitOperations.CHECK_TEMPLATE,
+                            MonitoringOperations.HEALTHCHECK_DISKS,
+                            ReplicationOperations.MERGE_ACLS,
+                            ServiceOperations.RECEIVE_MAIL,
+                            UpgradeOperations.UPGRADE_REPAIR,
+                            UpgradeOperations.UPGRADE_REPAIRS,
+                            WitnessOperations.ADD,
+                            WitnessOperations.REMOVE,
+                            WitnessOperations.TRIAL)
+                    .map(Operation::name)
+                    .collect(Collectors.toUnmodifiableSet());
+
+    /** A node ignores keys that it does not know. These are the new ones that must take effect. */
+    private static final Map<String, List<Parameter<?>>> NEW_PARAMETERS =
+            Map.of(
+                    BackupOperations.SET.name(),
+                    List.of(BackupOperations.DRILL_SCHEDULE),
+                    InitOperations.INIT.name(),
+                    List.of(InitOperations.WITNESS, InitOperations.UNENCRYPTED));
+
+    private ProtocolLevels() {}
+
+    /**
+     * The lowest protocol level that can carry out a request.
+     *
+     * @param words the operation's name, and its {@code key=value} words
+     */
+    public static int neededFor(List<String> words) {
+        String name = words.getFirst();
+        boolean isNew =
+                NEW_OPERATIONS.contains(name)
+                        || NEW_PARAMETERS.getOrDefault(name, List.of()).stream()
+                                .map(each -> each.key() + "=")
+                                .anyMatch(key -> words.stream().anyMatch(w -> w.startsWith(key)));
+        return isNew ? LinkHandshake.LEVEL : LinkHandshake.OLDEST;
+    }
+}
