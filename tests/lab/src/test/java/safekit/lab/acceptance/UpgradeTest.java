@@ -73,7 +73,8 @@ class UpgradeTest extends OnTwoNodes {
             }
             restarted(node1);
 
-            assertThat(run(node1).orThrow().out()).endsWith("All nodes run SafeKit 99.\n");
+            // The commands that it leaves to the administrator of an earlier release follow.
+            assertThat(run(node1).orThrow().out()).contains("\nAll nodes run SafeKit 99.\n");
             client.awaitProgress(PROGRESS);
             assertThat(pair.verify(client).lost()).isEmpty();
         }
