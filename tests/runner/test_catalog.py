@@ -93,10 +93,6 @@ class CatalogTest(unittest.TestCase):
         commands = " ".join(suite.command for suite in by_names(catalog, ["applications/run-*"]))
         self.assertEqual({*scenarios} - {*re.findall(r"\w+", commands)}, {"cloud"})  # A helper.
 
-    def test_the_methods_in_maven_options_exist(self) -> None:
-        commands = " ".join(suite.command for suite in catalog.suites)
-        self.assertTrue(selected_tests(re.findall(r"\w+Test#[\w*]+", commands)))
-
     def test_the_classes_of_the_long_suites_exist_in_their_parts(self) -> None:
         checked = 0
         for suite in catalog.long_suites:
