@@ -254,9 +254,6 @@ public record AccountHandlers(Accounts accounts, SharedEntries entries) {
         String name = call.get(KEY_NAME);
         accounts.keys().require(name);
         entries.distribute(call);
-        for (ApiKeys.Key key : accounts.keys().all()) {
-            if (key.name().equals(name)) {}
-        }
     }
 
     private ApiKeyList listKeys() throws IOException {
