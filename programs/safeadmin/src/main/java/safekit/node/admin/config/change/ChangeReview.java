@@ -21,6 +21,7 @@ import safekit.api.Result;
 import safekit.api.catalog.ChangeOperations;
 import safekit.api.catalog.DraftOperations;
 import safekit.api.catalog.ModuleOperations;
+import safekit.api.catalog.UpgradeOperations;
 import safekit.api.config.ConfigFinding;
 import safekit.api.config.ModuleData;
 import safekit.api.config.ModuleImpact;
@@ -48,6 +49,7 @@ import safekit.node.admin.config.local.RunningModule;
 import safekit.node.admin.control.NodeControl;
 import safekit.node.admin.encryption.EncryptionComparison;
 import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.link.NodeSession;
 import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.SetupScript;
 import safekit.node.admin.platform.operation.Call;
@@ -233,8 +235,17 @@ public record ChangeReview(DaemonContext context, Call call) {
         return planner;
     }
 
-    /** An import must be completed by the scripts that have begun it. */
+    /**
+     * A node of the previous release would refuse the stubs only after the application has stopped.
+     * An import must be completed by the scripts that have begun it.
+     */
     void requireReadyForStubs() throws IOException, CommandFailed {
+        var _ = requireSettled();
+        for (String node : nodes()) {
+            if (!context.client().supports(node, UpgradeOperations.UPGRADE_REPAIR)) {
+                throw NodeSession.previousRelease(node, "the template's new scripts");
+            }
+        }
         String importing = new NodeControl(context, call).situation().importing();
         if (importing != null) {
             throw new CommandFailed(
