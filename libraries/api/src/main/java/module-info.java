@@ -20,6 +20,7 @@ module safekit.api {
     exports safekit.api.data;
     exports safekit.api.drill;
     exports safekit.api.job;
+    exports safekit.api.level;
     exports safekit.api.monitoring;
     exports safekit.api.notification;
     exports safekit.api.release;

@@ -56,14 +56,19 @@ final class Help {
         }
         String topic = String.join(" ", words);
         // "help maintenance" means the group, and "maintenance -h" the subcommands of that word.
-        int group = WORDS.contains(typed.getFirst()) ? groups().indexOf(topic) : -1;
+        Group group =
+                Arrays.stream(Group.values())
+                        .filter(each ->
+                                WORDS.contains(typed.getFirst()) && each.keyword().equals(topic))
+                        .findFirst()
+                        .orElse(null);
         List<Operation<?>> family = Commands.family(topic);
         var help = new Help(COLUMN);
         if (topic.equals(ALL)) {
             help.reference();
-        } else if (group >= 0) {
+        } else if (group != null) {
             help.text.append(USAGE);
-            help.group(Group.values()[group]);
+            help.group(group);
             help.text.append('\n').append(FOR_ONE_COMMAND);
         } else if (family.isEmpty() || Commands.lookUp(words) != null) {
             help.command(new Syntax(Commands.find(words)));
@@ -89,7 +94,6 @@ final class Help {
         return help.text.toString();
     }
 
-    /** The names of the groups, in the order of {@link Group}. */
     static List<String> groups() {
         return Arrays.stream(Group.values()).map(Group::keyword).toList();
     }

@@ -18,7 +18,7 @@ final class Examples {
                     "db",
                     true,
                     true,
-                    ApplicationKind.NATIVE,
+                    new ApplicationKind.Native(),
                     2,
                     new ConfiguredProtection(
                             ProtectionState.Kind.WITNESS,

@@ -250,7 +250,7 @@ class HealthCheckTest {
                         "db",
                         true,
                         true,
-                        ApplicationKind.NATIVE,
+                        new ApplicationKind.Native(),
                         1,
                         new ConfiguredProtection(
                                 ProtectionState.Kind.NONE,

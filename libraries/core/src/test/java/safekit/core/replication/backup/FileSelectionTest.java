@@ -17,7 +17,7 @@ class FileSelectionTest {
                 selfContained
                         ? new ApplicationKind.SelfContained(
                                 Optional.of("/srv/image/root"), List.of())
-                        : ApplicationKind.NATIVE);
+                        : new ApplicationKind.Native());
     }
 
     @Test

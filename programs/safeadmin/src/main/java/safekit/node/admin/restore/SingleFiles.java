@@ -46,7 +46,7 @@ public final class SingleFiles {
                                 .toList(),
                         directories,
                         images,
-                        config == null ? ApplicationKind.NATIVE : config.kind());
+                        config == null ? new ApplicationKind.Native() : config.kind());
         Optional<String> nested = selection.nested();
         if (nested.isPresent()) {
             throw CommandFailed.invalid(

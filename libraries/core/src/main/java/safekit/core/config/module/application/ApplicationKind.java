@@ -10,8 +10,6 @@ import java.util.Optional;
  * test the type. docs/manual/templates.md describes the variables and scripts.
  */
 public sealed interface ApplicationKind {
-    ApplicationKind NATIVE = new Native();
-
     /** An application that is installed on each node, and of which only the data is replicated. */
     record Native() implements ApplicationKind {}
 
@@ -41,7 +39,7 @@ public sealed interface ApplicationKind {
      */
     static ApplicationKind of(Map<String, String> variables, List<String> images) {
         if (!words(variables, "SELF_CONTAINED").equals(List.of("yes"))) {
-            return NATIVE;
+            return new Native();
         }
         return new SelfContained(
                 images.stream().findFirst().map(image -> image + "/root"),

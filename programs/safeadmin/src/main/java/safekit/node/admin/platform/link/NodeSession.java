@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Operation;
 import safekit.api.Problem.Code;
-import safekit.api.catalog.ProtocolLevels;
+import safekit.api.level.ProtocolLevels;
 import safekit.core.protocol.link.LinkHandshake;
 import safekit.core.protocol.local.LocalMessage;
 import safekit.core.protocol.local.LocalMessage.Output;

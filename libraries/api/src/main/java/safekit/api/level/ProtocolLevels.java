@@ -1,4 +1,4 @@
-package safekit.api.catalog;
+package safekit.api.level;
 
 import java.util.List;
 import java.util.Map;
@@ -7,6 +7,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.api.Operation;
 import safekit.api.Parameter;
+import safekit.api.catalog.BackupOperations;
+import safekit.api.catalog.ChangeOperations;
+import safekit.api.catalog.ClusterOperations;
+import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.ImportOperations;
+import safekit.api.catalog.InitOperations;
+import safekit.api.catalog.MonitoringOperations;
+import safekit.api.catalog.ReplicationOperations;
+import safekit.api.catalog.ServiceOperations;
+import safekit.api.catalog.UpgradeOperations;
+import safekit.api.catalog.WitnessOperations;
 import safekit.core.protocol.link.LinkHandshake;
 
 /**

@@ -1,4 +1,4 @@
-package safekit.api.catalog;
+package safekit.api.level;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import safekit.api.Operation;
+import safekit.api.catalog.BackupOperations;
+import safekit.api.catalog.Catalog;
 import safekit.core.protocol.link.LinkHandshake;
 
 class ProtocolLevelsTest {
