@@ -187,6 +187,8 @@ const FORMS: { title: string; peer: LabNode; answers: () => Values }[] = [
 
 for (const { title, peer, answers } of FORMS) {
   test(`${title}: the module has each value that the form shows`, async ({ page }) => {
+    // The previous module has made node3 its arbiter, which restricts that node.
+    if (peer === node3) await node1.safekit('cluster', 'trust', 'node3');
     if (answers().services) {
       for (const node of [node1, peer]) await installServices(node);
       await node1.sh(`mkdir ${answers().directory}`);

@@ -287,11 +287,12 @@ public record ModuleCreation(
             xml = protection.fill(xml);
             String arbiter = protection.arbiter();
             if (arbiter != null) {
+                // Restricting the arbiter replaces the key that `cluster` has.
                 arbiters.prepare(arbiter, module, nodes, call);
             }
             Preparation preparation = answers.preparation();
             supply(answers, nodes, call);
-            createDirectories(nodes, cluster, directories(answers, xml), call);
+            createDirectories(nodes, directories(answers, xml), call);
             if (!preparation.services().isEmpty() && answers.replicates()) {
                 preparation.offerFiles(context, nodes, module);
                 xml = ConfigEdits.withReplicated(xml, ReplicatedDirectory.fileStoreOf(module));
@@ -481,10 +482,9 @@ public record ModuleCreation(
                 : answers.directories();
     }
 
-    private void createDirectories(
-            List<String> nodes, Cluster cluster, List<String> directories, Call call)
+    private void createDirectories(List<String> nodes, List<String> directories, Call call)
             throws IOException, CommandFailed {
-        var sessions = context.client().sessions(cluster, call.caller().user());
+        var sessions = context.client().sessions(call);
         for (String node : nodes) {
             try (NodeSession session = sessions.open(node)) {
                 for (String directory : directories) {
