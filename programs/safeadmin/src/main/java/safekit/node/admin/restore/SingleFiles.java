@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
@@ -46,7 +47,7 @@ public final class SingleFiles {
                                 .toList(),
                         directories,
                         images,
-                        config == null ? new ApplicationKind.Native() : config.kind());
+                        config == null ? ApplicationKind.of(Map.of(), List.of()) : config.kind());
         Optional<String> nested = selection.nested();
         if (nested.isPresent()) {
             throw CommandFailed.invalid(
