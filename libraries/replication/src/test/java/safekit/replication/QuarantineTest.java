@@ -82,25 +82,24 @@ class QuarantineTest {
     }
 
     @Test
-    void of_a_large_file_the_extents_that_the_loser_changed_are_kept() throws IOException {
+    void a_large_file_is_kept_whole_without_its_holes() throws IOException {
         try (var pair = new Pair(Host.Options.RECEIPT)) {
             Path large = pair.primary.directory.resolve("large");
             pair.alone();
-            Files.write(large, new byte[LARGE]);
+            Files.write(large, random(1, 2 * Host.EXTENT));
+            write(large, LARGE, "the end");
             pair.copy(GenerationComparison.Copy.EVERYTHING);
             pair.part();
             Path losers = pair.secondary.directory.resolve("large");
             pair.secondaryServes(() -> write(losers, 5L * Host.EXTENT + 10, "the loser was here"));
-            write(large, 40L * Host.EXTENT, "and the winner there");
+            Map<String, String> lost = contents(pair.secondary.directory);
+            write(large, 0, "and the winner there");
 
             overwrite(pair, false);
+            assertThat(contents(restored(pair))).isEqualTo(lost);
             Quarantines all = quarantines(pair);
             Manifest manifest = all.read(all.ids().getFirst());
-            assertThat(manifest.kept().values())
-                    .singleElement()
-                    .returns((long) LARGE, ManifestLine.Kept::size);
-            assertThat(manifest.zones(1))
-                    .containsExactly(new ManifestLine.Zone(1, 5L * Host.EXTENT, Host.EXTENT, 0));
+            assertThat(manifest.bytes()).isLessThan(LARGE / 4);
             assertThat(manifest.complete()).isTrue();
             assertThat(told).extracting(LogLine::text).hasSize(2);
         }

@@ -134,6 +134,10 @@ public final class ReplicaOperations {
                     .suggesting(Parameter.Suggestions.NODES)
                     .described(
                             "the node that becomes primary; by default the one with the newest data");
+    public static final Parameter<Boolean> DISCARD_EXCESS =
+            Parameter.flag("discard")
+                    .asOption("--discard")
+                    .described("overwrite the old files that the quarantine cannot take");
     public static final Parameter<Integer> TIMEOUT =
             DrillOperations.TIMEOUT
                     .withDefault(DRILL_SECONDS)
@@ -254,7 +258,12 @@ public final class ReplicaOperations {
                     .summary("move the application from its promoted replica back to the pair")
                     .description(
                             "It shows its plan and asks. The data is copied while the application runs.")
-                    .with(MODULE, RECEIVER, Common.DRY_RUN_OPTION, ChangeOperations.YES)
+                    .with(
+                            MODULE,
+                            RECEIVER,
+                            DISCARD_EXCESS,
+                            Common.DRY_RUN_OPTION,
+                            ChangeOperations.YES)
                     .example("safekit replica failback -m db", "return db to its own site")
                     .add();
 
@@ -342,7 +351,7 @@ public final class ReplicaOperations {
     public static final Operation<Done> RECEIVE =
             SUBJECT.unauditedPeerAction("replica receive")
                     .summary("let the promoted replica overwrite this node's data")
-                    .with(MODULE, OWNERS)
+                    .with(MODULE, OWNERS, DISCARD_EXCESS)
                     .add();
 
     public static final Operation<Done> RECEIVED =

@@ -14,6 +14,7 @@ import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.ImportOperations;
 import safekit.api.catalog.InitOperations;
 import safekit.api.catalog.MonitoringOperations;
+import safekit.api.catalog.ReplicaOperations;
 import safekit.api.catalog.ReplicationOperations;
 import safekit.api.catalog.ServiceOperations;
 import safekit.api.catalog.UpgradeOperations;
@@ -57,6 +58,8 @@ public final class ProtocolLevels {
             Map.of(
                     BackupOperations.SET.name(),
                     List.of(BackupOperations.DRILL_SCHEDULE),
+                    ReplicaOperations.FAILBACK.name(),
+                    List.of(ReplicaOperations.DISCARD_EXCESS),
                     InitOperations.INIT.name(),
                     List.of(InitOperations.WITNESS, InitOperations.UNENCRYPTED));
 

@@ -177,7 +177,9 @@ public final class Restorer {
     private String describeRanges(ManifestLine.Kept saved) {
         var text = new StringBuilder("only these bytes of " + saved.size() + " are kept:");
         for (ManifestLine.Zone zone : manifest.zones(saved.number())) {
-            text.append(" %d-%d".formatted(zone.offset(), zone.offset() + zone.length() - 1));
+            if (zone.length() > 0) {
+                text.append(" %d-%d".formatted(zone.offset(), zone.offset() + zone.length() - 1));
+            }
         }
         return text.toString();
     }

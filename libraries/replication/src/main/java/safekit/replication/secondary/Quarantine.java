@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import safekit.core.config.module.replication.Image;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.replication.Attributes;
@@ -29,15 +28,11 @@ import safekit.replication.tree.HandleTree;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Saves what this node has changed by itself, before a resync overwrites it. Small files are saved
- * as a whole, of larger ones the extents that changed. If there is no room, or the disk fails, the
- * resync fails, unless an administrator has given the data up (docs/decisions/017-quarantine.md).
- * Used by the applier thread.
+ * Saves what this node has changed by itself, before a resync overwrites it. Each file is saved as
+ * a whole. If there is no room, or the disk fails, the resync fails, unless an administrator has
+ * given the data up (docs/decisions/017-quarantine.md). Used by the applier thread.
  */
 public final class Quarantine implements OverwriteListener {
-    /** Files up to this size are saved whole, which delays the applier thread only briefly. */
-    private static final long MAX_WHOLE_FILE_BYTES = 64L << 20;
-
     private final QuarantineRequest request;
     private final TreeAccess tree;
     private final Extents own;
@@ -57,6 +52,7 @@ public final class Quarantine implements OverwriteListener {
     private final Set<Entry> removed = new HashSet<>();
     private final Map<FileId, Attributes> before = new HashMap<>();
     private final Map<FileId, Integer> numbers = new HashMap<>();
+    private final Set<FileId> saved = new HashSet<>();
     private final Extents kept = new Extents();
     private @Nullable QuarantineWriter writer;
     private boolean finished;
@@ -126,7 +122,7 @@ public final class Quarantine implements OverwriteListener {
         boolean ours = isLocallyChanged(node.id()) || own.containsAttributes(node.id());
         if (ours && mayBeOwn(node.id())) {
             attempt(() -> saveAttributes(node));
-            attempt(() -> saveRange(node.id(), 0, 0));
+            attempt(() -> save(node.id()));
         }
     }
 
@@ -157,14 +153,14 @@ public final class Quarantine implements OverwriteListener {
     @Override
     public void beforeWrite(FileId file, long offset, long length) throws IOException {
         if (isLocallyChanged(file)) {
-            attempt(() -> saveRange(file, offset, length));
+            attempt(() -> save(file));
         }
     }
 
     @Override
     public void beforeTruncate(FileId file, long size) throws IOException {
         if (isLocallyChanged(file)) {
-            attempt(() -> saveRange(file, size, Long.MAX_VALUE - size));
+            attempt(() -> save(file));
         }
     }
 
@@ -258,45 +254,38 @@ public final class Quarantine implements OverwriteListener {
 
     // ---- what is kept
 
-    private void saveRange(FileId file, long offset, long length) throws IOException {
+    private void save(FileId file) throws IOException {
+        if (saved.contains(file)) {
+            return;
+        }
         Optional<TreeAccess.Node> node = tree.find(file);
         if (node.isPresent() && node.get().regular()) {
             Optional<Path> path = tree.path(file);
-            if (path.isPresent() && ManifestNames.text(path.get()).equals(Image.FILE)) {
-                saveImage(new Version(node.get(), path.get()));
-            } else if (path.isPresent()) {
-                boolean all = node.get().size() <= MAX_WHOLE_FILE_BYTES;
-                long from = all ? 0 : offset;
-                long size = node.get().size();
-                long to = all ? size : Math.min(size, offset + length);
-                saveExtents(new Version(node.get(), path.get()), from, to, all);
+            if (path.isPresent()) {
+                save(new Version(node.get(), path.get()));
             }
         }
     }
 
-    /**
-     * Parts of an image cannot be mounted, so all of it is saved, except for holes. The last extent
-     * is always saved, and so marks the end for a resync that was interrupted.
-     */
-    private void saveImage(Version of) throws IOException {
+    /** Parts of a file are of no use, so all of it is saved, except for holes. */
+    private void save(Version of) throws IOException {
         FileId file = of.node.id();
         int number = number(of);
-        long last =
-                Math.ceilDiv(
-                                Objects.requireNonNull(open().manifest().kept().get(number)).size(),
-                                extentSize)
-                        - 1;
-        if (last < 0 || kept.contains(file.number(), file.generation(), last)) {
-            return;
-        }
-        try (TreeAccess.OpenFile image = tree.open(file, false)) {
-            for (long next = image.data(0) / extentSize;
-                    next < last;
-                    next = image.data((next + 1) * extentSize) / extentSize) {
-                saveExtent(of, next);
+        QuarantineWriter to = open();
+        // An interrupted resync may have saved the file, and changed it since.
+        if (of.node.regular() && !to.manifest().isFinished(number)) {
+            long size = Objects.requireNonNull(to.manifest().kept().get(number)).size();
+            try (TreeAccess.OpenFile open = tree.open(file, false)) {
+                for (long at = open.data(0); at < Math.min(size, of.node.size()); ) {
+                    saveExtent(of, at / extentSize);
+                    at = open.data((at / extentSize + 1) * extentSize);
+                }
+            }
+            if (!to.manifest().isFinished(number)) {
+                to.append(List.of(new ManifestLine.Zone(number, size, 0, to.contentPosition())));
             }
         }
-        saveExtent(of, last);
+        saved.add(file);
     }
 
     private void saveAttributes(TreeAccess.Node node) throws IOException {
@@ -309,30 +298,12 @@ public final class Quarantine implements OverwriteListener {
     private void saveRemoved(Entry at, TreeAccess.Node node) throws IOException {
         Optional<Path> path = path(at);
         if (path.isPresent() && (named.contains(path.get()) || isLocallyChanged(node.id()))) {
-            var version = new Version(node, path.get());
-            boolean all = named.contains(path.get()) || node.size() <= MAX_WHOLE_FILE_BYTES;
-            if (node.size() == 0) {
-                int _ = number(version);
-            }
-            saveExtents(version, 0, node.size(), all);
+            save(new Version(node, path.get()));
         }
     }
 
     /** A file as it is now, and its path. */
     private record Version(TreeAccess.Node node, Path path) {}
-
-    private void saveExtents(Version of, long from, long to, boolean all) throws IOException {
-        FileId file = of.node.id();
-        for (long extent = from / extentSize; extent * extentSize < to; extent++) {
-            boolean wanted =
-                    all
-                            || isBelowLoggedName(file)
-                            || own.contains(file.number(), file.generation(), extent);
-            if (wanted && !kept.contains(file.number(), file.generation(), extent)) {
-                saveExtent(of, extent);
-            }
-        }
-    }
 
     private void saveExtent(Version of, long extent) throws IOException {
         FileId file = of.node.id();

@@ -120,16 +120,24 @@ public final class Manifest {
 
     /** Whether all bytes of this file are kept. */
     public boolean whole(int number) {
-        long bytes = zones(number).stream().mapToLong(ManifestLine.Zone::length).sum();
-        ManifestLine.Kept one = kept.get(number);
-        return one != null && (bytes == one.size() || isWholeImage(one));
+        return isFinished(number) && lost(number).isEmpty();
     }
 
-    /** An image is saved in order and without its holes. */
-    private boolean isWholeImage(ManifestLine.Kept one) {
-        return new String(one.path().toArray(), StandardCharsets.UTF_8).equals(Image.FILE)
-                && lost(one.number()).isEmpty()
-                && zones(one.number()).stream()
+    /**
+     * Whether nothing more of this file will be saved. If it has holes or lost parts, an empty zone
+     * marks its end. In an image, the last extent does too.
+     */
+    public boolean isFinished(int number) {
+        ManifestLine.Kept one = kept.get(number);
+        if (one == null) {
+            return false;
+        }
+        boolean isImage =
+                new String(one.path().toArray(), StandardCharsets.UTF_8).equals(Image.FILE);
+        List<ManifestLine.Zone> all = zones(number);
+        return all.stream().mapToLong(ManifestLine.Zone::length).sum() == one.size()
+                || all.stream()
+                        .filter(zone -> zone.length() == 0 || isImage)
                         .anyMatch(zone -> zone.offset() + zone.length() == one.size());
     }
 }

@@ -136,7 +136,10 @@ record Failback(Site site, ReplicaPlan plan, Call call, ReplicaMove sites, Strin
                         .formatted(node, promotion.plan().node())
                 + (promotion.lossless()
                         ? ""
-                        : "What is overwritten there, including changes that never reached the replica, goes into a quarantine.\n")
+                        : "What is overwritten there, including changes that never reached the replica, goes into a quarantine"
+                                + (call.has(ReplicaOperations.DISCARD_EXCESS)
+                                        ? ". What does not fit there is lost.\n"
+                                        : ".\n"))
                 + "Then the application is stopped, and started on %s. The other node resyncs, and %s is the replica again."
                         .formatted(node, promotion.plan().node());
     }

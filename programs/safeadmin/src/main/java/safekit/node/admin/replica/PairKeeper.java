@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.ReplicaOperations;
 import safekit.api.replica.ReplicaState;
 import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.problem.Problem;
@@ -302,6 +303,7 @@ final class PairKeeper {
                 new Receivers.Order(
                         promotion.plan(),
                         promotion,
+                        call.has(ReplicaOperations.DISCARD_EXCESS),
                         nodes.localAddress(),
                         nodes.port(nodes.own(), name),
                         nodes.keyId(promotion.plan())));

@@ -204,7 +204,7 @@ final class SiteKeeper {
         new Firewall(nodes.context().home()).setReplicaPort(module, plan.port());
         receivers.ensure(
                 new Receivers.Order(
-                        plan, null, nodes.localAddress(), plan.port(), nodes.keyId(plan)));
+                        plan, null, false, nodes.localAddress(), plan.port(), nodes.keyId(plan)));
     }
 
     /** The caller has the lock, so no recovery point is added or deleted until it releases that. */

@@ -53,6 +53,9 @@ record SiteSteps(Nodes nodes, Replicas replicas, SiteKeeper keeper, SiteSetup se
                             ReplicaOperations.RECEIVE
                                     .forModule(module)
                                     .with(
+                                            ReplicaOperations.DISCARD_EXCESS,
+                                            call.has(ReplicaOperations.DISCARD_EXCESS))
+                                    .with(
                                             ReplicaOperations.OWNERS,
                                             SetupHandlers.owners(ActiveConfig.read(site.home()))));
             case CATCH_UP -> {

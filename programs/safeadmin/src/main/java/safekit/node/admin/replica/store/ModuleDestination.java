@@ -28,10 +28,13 @@ import safekit.replication.replica.Destination;
 final class ModuleDestination implements Destination {
     private final ModuleHome module;
     private final Promotion promotion;
+    private final boolean discard;
     private final Consumer<String> trace;
     private volatile long lastSource;
 
-    ModuleDestination(ModuleHome module, Promotion promotion, Consumer<String> trace) {
+    ModuleDestination(
+            ModuleHome module, Promotion promotion, boolean discard, Consumer<String> trace) {
+        this.discard = discard;
         this.module = module;
         this.promotion = promotion;
         this.trace = trace;
@@ -74,17 +77,18 @@ final class ModuleDestination implements Destination {
      */
     private QuarantineRequest quarantine(List<String> directories) {
         return QuarantineRequest.of(
-                new Quarantines(module.quarantine()),
-                promotion.epochMillis(),
-                0,
-                true,
-                QuarantineReason.FAILBACK,
-                directories.stream().map(Path::of).toList(),
-                line -> {
-                    try (var log = new ModuleLog(module.log())) {
-                        log.write(line, 0);
-                    }
-                });
+                        new Quarantines(module.quarantine()),
+                        promotion.epochMillis(),
+                        0,
+                        true,
+                        QuarantineReason.FAILBACK,
+                        directories.stream().map(Path::of).toList(),
+                        line -> {
+                            try (var log = new ModuleLog(module.log())) {
+                                log.write(line, 0);
+                            }
+                        })
+                .withMayOverwrite(_ -> discard);
     }
 
     @Override

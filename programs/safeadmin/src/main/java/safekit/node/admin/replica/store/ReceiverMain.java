@@ -77,7 +77,7 @@ public final class ReceiverMain {
         } else {
             ModuleHome module = home.module(plan.module());
             SqliteLibrary.prepare(module.userVar().resolve("native"));
-            destination = new ModuleDestination(module, order.failback(), trace);
+            destination = new ModuleDestination(module, order.failback(), order.discard(), trace);
         }
         var address = new InetSocketAddress(InetAddress.ofLiteral(order.address()), order.port());
         var _ =

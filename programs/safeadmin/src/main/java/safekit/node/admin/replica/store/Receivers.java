@@ -31,10 +31,16 @@ public final class Receivers {
 
     /**
      * @param failback null to receive into the store, else into the module's directories
+     * @param discard whether a failback may overwrite what the quarantine cannot take
      * @param keyId changes with the cluster key, which the process reads itself
      */
     public record Order(
-            ReplicaPlan plan, @Nullable Promotion failback, String address, int port, int keyId) {}
+            ReplicaPlan plan,
+            @Nullable Promotion failback,
+            boolean discard,
+            String address,
+            int port,
+            int keyId) {}
 
     private record Running(Order order, Process process) {}
 
