@@ -107,7 +107,7 @@ final class VocabularyTables {
             safe/service/vip/loadbalancing_list/group/rule@virtual_addr|an IPv4 or IPv6 address or a name, or *|*|no|destination address
             safe/service/rfs|||no|file replication of a mirror
             safe/service/rfs@acl|`on`, `off`|off|no|ignored, because access control lists are always replicated. It must still be equal on both nodes
-            safe/service/rfs@async|`second`, `none`|second|yes|when the secondary acknowledges a write. `second`: on receipt; `none`, as in the templates: after writing it, and a sync waits for both disks
+            safe/service/rfs@async|`second`, `none`|none|yes|when the secondary acknowledges a write. `second`: on receipt; `none`: after writing it, and a sync waits for both disks
             safe/service/rfs@checkintv|time in s|120s|no|interval between checks of the mounted directory; the disk is checked every 2 s
             safe/service/rfs@checktime|time in ms|220000ms|no|a failover occurs if the primary's disk has completed no write for this long. The module restarts if the mounted directory has not responded for this long
             safe/service/rfs@commit|`write`, `sync`|write|yes|which calls wait for the secondary: with `write` every change, with `sync` only `fsync` and its relatives. `sync` is faster, but a failover can lose recent changes that were not synced

@@ -121,6 +121,25 @@ public final class FilledTemplate {
                 attributes -> image + IMAGE.matcher(attributes).replaceFirst(""));
     }
 
+    /**
+     * Makes each write to these directories wait for the secondary.
+     *
+     * @param rfs what the text says, because a macro can hide a directory's path
+     */
+    public static String withCommitOnWrite(String xml, Rfs rfs, List<String> directories) {
+        var fromTheEnd = rfs.directories().reversed().iterator();
+        String settings = " commit=\"write\"" + (rfs.writeback() ? " writeback=\"off\"" : "");
+        return editDirectories(
+                xml,
+                attributes ->
+                        directories.contains(fromTheEnd.next().directory())
+                                ? settings
+                                        + attributes
+                                                .replace(attribute(attributes, "commit"), "")
+                                                .replace(attribute(attributes, "writeback"), "")
+                                : attributes);
+    }
+
     private static String withoutWriteback(String xml) {
         return editDirectories(xml, attributes -> WRITEBACK.matcher(attributes).replaceFirst(""));
     }
@@ -176,13 +195,23 @@ public final class FilledTemplate {
         for (String name : List.of("writeback", "async", "commit")) {
             String before = attribute(old.group(1), name);
             String after = attribute(attributes, name);
-            if (durability(after) < durability(before)) {
-                attributes =
-                        after.isEmpty() ? before + attributes : attributes.replace(after, before);
+            if (isWeak(after) && !isWeak(before)) {
+                attributes = attributes.replace(after, before);
             }
         }
         String text = withAttributes(xml, rfs, attributes);
         return withoutWriteback(earlier).equals(earlier) ? withoutWriteback(text) : text;
+    }
+
+    /** Gives an {@code <rfs>} without {@code async} the templates' settings for both disks. */
+    public static String withBothDisks(String xml) {
+        MatchResult rfs = rfsTag(xml);
+        if (rfs == null || !attribute(rfs.group(1), "async").isEmpty()) {
+            return xml;
+        }
+        String stall =
+                attribute(rfs.group(1), "stalltimeout").isEmpty() ? " stalltimeout=\"6s\"" : "";
+        return withAttributes(xml, rfs, " async=\"none\"" + stall + rfs.group(1));
     }
 
     /** The attribute with the space before it; empty if it is missing. */
@@ -192,13 +221,9 @@ public final class FilledTemplate {
         return found.find() ? found.group() : "";
     }
 
-    /** Above 0 if the attribute is more durable than its default, and below if it is less. */
-    private static int durability(String attribute) {
-        return switch (attribute.replaceAll("(?s).*=|[\"'\\s]", "")) {
-            case "none" -> 1;
-            case "sync", "on" -> -1;
-            default -> 0;
-        };
+    /** Whether the attribute is less durable than its default. */
+    private static boolean isWeak(String attribute) {
+        return attribute.matches("(?s).*[\"']\\s*(second|sync|on)\\s*[\"']");
     }
 
     /** The start tag of {@code <rfs>} outside of comments, with its attributes as group 1. */

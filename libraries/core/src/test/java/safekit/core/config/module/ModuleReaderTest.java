@@ -62,7 +62,7 @@ class ModuleReaderTest {
     void fills_in_the_defaults_of_replication() {
         Rfs rfs = requireNonNull(example("15.1.2.1-mirror").rfs());
         assertThat(rfs.flow()).isNull();
-        assertThat(rfs.async()).isEqualTo(Rfs.Acknowledgement.SECOND);
+        assertThat(rfs.async()).isEqualTo(Rfs.Acknowledgement.NONE);
         assertThat(List.of(rfs.acl(), rfs.scripts(), rfs.writeback())).containsOnly(false);
         assertThat(rfs.connections()).isEqualTo(1);
         assertThat(rfs.mountOverSuffix()).isEqualTo("_For_SafeKit_Replication");

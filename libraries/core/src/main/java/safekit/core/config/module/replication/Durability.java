@@ -16,7 +16,7 @@ public final class Durability {
         }
         var found = new ArrayList<String>();
         if (before.async() == Rfs.Acknowledgement.NONE && after.async() != before.async()) {
-            found.add("<rfs> loses async=\"none\"");
+            found.add("<rfs> gets async=\"second\"");
         }
         if (after.resync().syncDeltaActive()
                 && after.resync().syncDelta().compareTo(before.resync().syncDelta()) > 0) {

@@ -33,7 +33,7 @@ public record Rfs(
                         omitDefault = true)
                 String mountOverSuffix,
         @Setting(name = "acl", byDefault = "off") boolean acl,
-        @Setting(name = "async", byDefault = "second", live = true) Acknowledgement async,
+        @Setting(name = "async", byDefault = "none", live = true) Acknowledgement async,
         @Setting(name = "commit", byDefault = "write", live = true) Commit commit,
         @Setting(name = "writeback", byDefault = "off") boolean writeback,
         @Setting(name = "compression", byDefault = "off") boolean compression,

@@ -23,6 +23,26 @@ class DurabilityTest {
         return Durability.weakenings(rfs(before), rfs(after));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '`',
+            value = {"commit='sync' writeback='on', ``", "``, commit='sync' writeback='on'"})
+    void a_directory_can_be_made_to_wait_for_each_write(String all, String own) {
+        String before = xml(all, own);
+        String path = rfs(before).directories().getFirst().directory();
+        assertThat(FilledTemplate.withCommitOnWrite(before, rfs(before), List.of()))
+                .isEqualTo(before);
+        Rfs after = rfs(FilledTemplate.withCommitOnWrite(before, rfs(before), List.of(path)));
+        assertThat(after.effectiveCommit()).isEqualTo(Rfs.Commit.WRITE);
+    }
+
+    @Test
+    void only_a_module_that_does_not_name_async_is_changed_to_both_disks() {
+        assertThat(rfs(FilledTemplate.withBothDisks(xml("", ""))).stallTimeout()).isPositive();
+        String chosen = xml("async='second'", "");
+        assertThat(FilledTemplate.withBothDisks(chosen)).isEqualTo(chosen);
+    }
+
     private static Rfs rfs(String xml) {
         return ModuleReader.read("userconfig.xml", xml, Map.of()).usable().replication();
     }
@@ -34,7 +54,7 @@ class DurabilityTest {
                     """
                     ``, commit='sync'
                     commit='write', commit='sync'
-                    async='none', ``
+                    ``, async='second'
                     async='none', async='second'
                     ``, writeback='on'
                     """)

@@ -16,6 +16,8 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.ChangeOperations;
 import safekit.api.control.ChangePlan;
 import safekit.core.config.init.OwnScripts;
+import safekit.core.config.init.TemplateFiles;
+import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
@@ -133,12 +135,7 @@ record ModuleRepairs(DaemonContext context, TemplateOrigins origins, ChangeHandl
         if (rfs != null
                 && rfs.async() != Rfs.Acknowledgement.NONE
                 && (update == null || !update.isDue())) {
-            repairs.add(
-                    Repair.manual(
-                            name
-                                    + " does not wait for the secondary's disk, so a power failure can lose commits",
-                            "add async=\"none\" stalltimeout=\"6s\" to <rfs> in %s, and run: %s"
-                                    .formatted(module.userconfig(), apply)));
+            repairs.add(bothDisks(module));
         }
         String everywhere = name + " listens on all addresses";
         if (Files.exists(module.active().resolve(TemplateOrigins.ALL_ADDRESSES))) {
@@ -161,6 +158,38 @@ record ModuleRepairs(DaemonContext context, TemplateOrigins origins, ChangeHandl
             }
         }
         return repairs;
+    }
+
+    /** A module that was configured before {@code async="none"} became the default. */
+    private Repair bothDisks(ModuleHome module) throws IOException {
+        String name = module.name();
+        String xml =
+                TemplateOrigins.read(module.active(), List.of(TemplateFiles.USERCONFIG))
+                        .text(TemplateFiles.USERCONFIG);
+        if (FilledTemplate.withBothDisks(xml).equals(xml)) {
+            return Repair.manual(
+                    name
+                            + " has async=\"second\", so a power failure of both nodes can lose commits",
+                    "write async=\"none\" stalltimeout=\"6s\" instead in %s, and run: safekit module apply -m %s"
+                            .formatted(module.userconfig(), name));
+        }
+        var change =
+                new Change(
+                        "Commits wait for both disks.",
+                        FilledTemplate::withBothDisks,
+                        config -> config.replication().async() == Rfs.Acknowledgement.NONE,
+                        false);
+        return new Repair(
+                name + ": make commits wait for both disks, without a restart",
+                repairing -> {
+                    Call nested =
+                            repairing.nested(
+                                    ChangeOperations.APPLY
+                                            .forModule(name)
+                                            .with(ChangeOperations.YES, true));
+                    context.handlers().runGuards(ChangeOperations.APPLY, nested);
+                    var _ = changes.run(change, nested);
+                });
     }
 
     private static List<Path> openRedisSettings(ModuleConfig config) throws IOException {
