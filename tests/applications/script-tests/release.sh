@@ -57,6 +57,15 @@ test_an_image_survives_a_volume_that_is_too_small() {
     mount -o remount,size=50M /srv
     unpacks
 }
+test_an_unpacked_image_keeps_the_flags_that_forbid_changes() {
+    make_image
+    debugfs -w -R 'set_inode_field sub/numbers flags 0x80010' '/srv/my share/safekit-image.ext4'
+    debugfs -w -R 'set_inode_field .name flags 0x80020' '/srv/my share/safekit-image.ext4'
+    unpacks
+    cd '/srv/my share' || return
+    prints '^a ./.name i ./sub/numbers $' bash -c '"$0" list | sort | tr "\n" " "' "$SAFEBIN/file-flags"
+    refuses 'not permitted' rm sub/numbers
+}
 test_unpacking_an_image_can_be_killed_after_each_command() {
     local program step=0
     mkdir "$SAFE/fatal"

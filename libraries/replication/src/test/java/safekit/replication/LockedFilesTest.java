@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import safekit.core.ha.generation.GenerationComparison;
 
-/** Somebody forbade changes of files on the secondary (chattr +i, +a). */
+/** Files that are immutable or append-only (chattr +i, +a). */
 class LockedFilesTest {
     private static String chattr(String... arguments) throws IOException, InterruptedException {
         var command = new java.util.ArrayList<>(List.of(arguments));
@@ -22,6 +22,38 @@ class LockedFilesTest {
 
     private static String flags(Path file) throws IOException, InterruptedException {
         return chattr("lsattr", "-d", "" + file).split(" ", 2)[0];
+    }
+
+    @Test
+    void a_resync_gives_the_secondary_the_flags_of_the_primary() throws Exception {
+        try (var pair = new Pair(Host.Options.RECEIPT)) {
+            Path here = pair.primary.directory;
+            Path there = pair.secondary.directory;
+            Files.createDirectory(here.resolve("locked"));
+            Files.writeString(here.resolve("locked/settings"), "small");
+            Files.write(here.resolve("large"), new byte[8 << 20]);
+            for (Path each : List.of(here, there)) {
+                Files.writeString(each.resolve("log"), "on both");
+            }
+            List<String> immutable = List.of("locked/settings", "locked", "large");
+            try {
+                for (String name : immutable) {
+                    chattr("chattr", "+i", "" + here.resolve(name));
+                }
+                chattr("chattr", "+a", "" + here.resolve("log"));
+                pair.alone();
+                pair.copy(GenerationComparison.Copy.EVERYTHING);
+                pair.quiesce();
+                for (String name : immutable) {
+                    assertThat(flags(there.resolve(name))).as(name).contains("i");
+                }
+                assertThat(flags(there.resolve("log"))).contains("a");
+                Trees.equal(pair, "with the flags");
+            } finally {
+                pair.primary.unmount();
+                chattr("chattr", "-R", "-ia", "" + here, "" + there);
+            }
+        }
     }
 
     @Test

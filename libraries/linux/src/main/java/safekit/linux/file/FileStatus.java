@@ -29,6 +29,10 @@ public final class FileStatus {
     public int deviceMajor;
 
     public int deviceMinor;
+
+    /** Which of the {@link FileFlags} the file has. */
+    public int locks;
+
     public long atimeSeconds;
     public int atimeNanos;
     public long mtimeSeconds;
@@ -85,6 +89,7 @@ public final class FileStatus {
     void readStatx(long statx) {
         readAccess(statx);
         blockSize = Memory.intAt(statx + 4);
+        locks = (int) Memory.longAt(statx + 8) & FileFlags.FORBIDDING;
         links = Memory.intAt(statx + 16);
         inode = Memory.longAt(statx + 32);
         size = Memory.longAt(statx + 40);

@@ -18,6 +18,7 @@ import safekit.replication.primary.Sender;
 import safekit.replication.settings.ResyncSettings;
 import safekit.replication.stream.BufferPool;
 import safekit.replication.stream.Encoding;
+import safekit.replication.tree.LockFlags;
 import safekit.replication.tree.TreeAccess;
 import safekit.replication.tree.Xxh3;
 
@@ -393,5 +394,13 @@ final class FileCopy {
         sender.sendInternal(
                 new Operation.SetAttributes(
                         node.id(), Operation.Mask.EQUAL, node.attributes(), node.accessed()));
+        locks(node);
+    }
+
+    /** Sends the flags that forbid changes, after everything else. The caller holds the lock. */
+    void locks(TreeAccess.Node node) {
+        if (node.locks() != 0) {
+            sender.sendInternal(LockFlags.of(node));
+        }
     }
 }

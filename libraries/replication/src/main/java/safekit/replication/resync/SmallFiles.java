@@ -239,6 +239,7 @@ final class SmallFiles {
         sender.sendInternal(
                 new Operation.Whole(
                         file.id, node.attributes(), node.accessed(), extended, Bytes.copyOf(all)));
+        copy.locks(node);
         if (data.hasRemaining()) {
             copy.sent(file, data.remaining());
         }
@@ -262,6 +263,7 @@ final class SmallFiles {
                                 length,
                                 block,
                                 BlockCompare.digests(data, block, hash)));
+        copy.locks(node);
         file.size = length;
         file.scanned = true;
         file.open = 1;

@@ -167,7 +167,8 @@ public final class HandleTree implements TreeAccess {
                 type == Modes.REGULAR ? s.size : 0,
                 device ? Integer.toUnsignedLong(s.device()) : 0,
                 s.links,
-                new Moment(s.atimeSeconds, s.atimeNanos));
+                new Moment(s.atimeSeconds, s.atimeNanos),
+                s.locks);
     }
 
     @Override
@@ -404,7 +405,12 @@ public final class HandleTree implements TreeAccess {
 
     @Override
     public void setExtended(FileId file, Bytes name, Bytes value, int flags) throws IOException {
-        reference(file, descriptor -> ExtendedAttributes.set(descriptor, name, value, flags));
+        if (name.equals(LockFlags.ATTRIBUTE)) {
+            LockFlags.add(
+                    tree(file).open(lower(file), OpenFlags.READ_ONLY | OpenFlags.NO_FOLLOW), value);
+        } else {
+            reference(file, descriptor -> ExtendedAttributes.set(descriptor, name, value, flags));
+        }
     }
 
     @Override

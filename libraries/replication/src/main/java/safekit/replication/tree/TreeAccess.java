@@ -31,9 +31,16 @@ public interface TreeAccess {
      * @param device device number of a device node, else 0
      * @param links number of names
      * @param accessed access time
+     * @param locks the flags of chattr(1) that forbid changes, or 0
      */
     record Node(
-            FileId id, Attributes attributes, long size, long device, int links, Moment accessed) {
+            FileId id,
+            Attributes attributes,
+            long size,
+            long device,
+            int links,
+            Moment accessed,
+            int locks) {
         /** Whether it is a directory. */
         public boolean directory() {
             return (attributes.mode() & Modes.TYPE) == Modes.DIRECTORY;
