@@ -177,10 +177,17 @@ public final class ClusterOperations {
                     .example("safekit cluster state", "compare the modules' signatures")
                     .add();
 
+    public static final Parameter<Boolean> ERASE =
+            Parameter.flag("erase")
+                    .asOption("--erase")
+                    .described(
+                            "also delete this node's copy of the web accounts, the CA's key, and the settings of notifications, buckets and backups");
+
     public static final Operation<Done> DECONFIG =
             SUBJECT.action("cluster deconfig", Role.ADMIN)
                     .summary("remove the cluster configuration from this node")
                     .description("All modules must be stopped on this node.")
+                    .with(ERASE)
                     .withAuthor()
                     .example("safekit cluster deconfig", "leave the cluster")
                     .add();

@@ -30,6 +30,7 @@ import safekit.core.replication.replica.ReplicaPlan;
 import safekit.core.web.SharedState;
 import safekit.linux.concurrent.Poll;
 import safekit.node.admin.TestNode.Result;
+import safekit.node.admin.platform.module.OptionalFiles;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.admin.platform.store.EntryStore;
 import safekit.node.local.LinkConnection;
@@ -39,6 +40,7 @@ import safekit.node.setup.ActiveCluster;
 class RestrictedNodeTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String REFUSAL = "it is a restricted node";
+    private static final String HASH = "$2y$10$" + "abcdefghij".repeat(5) + "abc";
     private static final String NODES =
             """
             <node name="arbiter" addr="127.0.0.3" access="restricted"/>
@@ -177,6 +179,43 @@ class RestrictedNodeTest {
         assertThat(exchange("replica", Map.of()))
                 .contains("macro-secret")
                 .containsOnlyOnce("-secret");
+    }
+
+    @Test
+    void only_the_replica_gets_what_a_login_needs() throws IOException, Refused {
+        node.entries().put("user/ann", "Admin:" + HASH);
+        node.entries()
+                .put(
+                        "httpd.conf",
+                        """
+                        Define httpsport 9999
+                        define BindPwd "ldap-secret two"
+                        # Define OIDCClientSecret former-secret
+                        """);
+
+        assertThat(exchange("arbiter", Map.of()))
+                .contains("user/ann", "httpsport 9999")
+                .doesNotContain("-secret", " two", HASH);
+        assertThat(exchange("replica", Map.of())).contains(HASH, "ldap-secret");
+    }
+
+    @Test
+    void a_node_that_is_removed_keeps_no_secret() throws IOException {
+        node.entries().put("ca", "certificate ca-secret");
+        node.entries().put("user/ann", "Admin:" + HASH);
+        node.entries().put("httpd.conf", "Define bindpwd ldap-secret\n");
+        assertThat(node.home.safe().resolve("web/conf/user.conf")).content().contains(HASH);
+
+        TestNode.ok(node.run("cluster deconfig", "erase=on"));
+
+        for (Path place :
+                List.of(node.home.var().resolve("webconf"), node.home.safe().resolve("web/conf"))) {
+            for (Path each : OptionalFiles.list(place, "*")) {
+                assertThat(new String(Files.readAllBytes(each), UTF_8))
+                        .as("%s", each)
+                        .doesNotContain(HASH, "ca-secret", "ldap-secret");
+            }
+        }
     }
 
     @Test

@@ -236,7 +236,7 @@ final class ClusterDelivery {
                 throw new CommandFailed(
                         Code.CONFLICT,
                         ("%1$s cannot leave the cluster: nothing is changed. To remove it manually, run on"
-                                        + " %1$s safekit shutdown, then safekit cluster deconfig, and"
+                                        + " %1$s safekit shutdown, then safekit cluster deconfig --erase, and"
                                         + " then this command again")
                                 .formatted(each.getKey()));
             }
@@ -246,7 +246,11 @@ final class ClusterDelivery {
     private void leave(Sessions leaving, Sessions staying) throws CommandFailed {
         for (Map.Entry<String, NodeSession> each : leaving.all.entrySet()) {
             if (!isDone(each, ControlOperations.SHUTDOWN.arguments())
-                    || !isDone(each, ClusterOperations.DECONFIG.arguments())) {
+                    || !isDone(
+                            each,
+                            ClusterOperations.DECONFIG
+                                    .arguments()
+                                    .with(ClusterOperations.ERASE, true))) {
                 release(staying);
                 throw new CommandFailed(
                         Code.FAILED,
@@ -307,7 +311,7 @@ final class ClusterDelivery {
         call.warn(
                 ("%s is no longer in the cluster but was not notified: its modules could"
                                 + " cause a split brain. %s: safekit shutdown, then"
-                                + " safekit cluster deconfig")
+                                + " safekit cluster deconfig --erase")
                         .formatted(node, advice));
     }
 }

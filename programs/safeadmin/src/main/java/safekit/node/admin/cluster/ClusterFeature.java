@@ -108,7 +108,7 @@ public final class ClusterFeature implements Feature {
 
     @Override
     public void register(Handlers handlers) {
-        new ClusterHandlers(context, local).register(handlers);
+        new ClusterHandlers(context, local, store).register(handlers);
         access.register(handlers);
         new ClusterDraftHandlers(context).register(handlers);
         new TopologyHandlers(this, context.cluster(), listener, new Firewall(context.home()))

@@ -34,10 +34,11 @@ import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.firewall.Firewall;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
+import safekit.node.admin.platform.store.SharedEntries;
 import safekit.node.cluster.Cluster;
 
 /** Shows and changes the cluster configuration of this node. */
-record ClusterHandlers(DaemonContext context, LocalClusterChange change) {
+record ClusterHandlers(DaemonContext context, LocalClusterChange change, SharedEntries entries) {
     /** The id under which {@code cluster config} reserves this node. */
     private static final String LOCAL_CHANGE = "";
 
@@ -124,7 +125,14 @@ record ClusterHandlers(DaemonContext context, LocalClusterChange change) {
                     .because(String.join(", ", running))
                     .advise("stop them first with %s", "safekit shutdown");
         }
+        boolean erases = call.has(ClusterOperations.ERASE);
+        if (erases) {
+            entries.distribute(call); // A recent change may still be only here.
+        }
         context.cluster().deconfig();
+        if (erases) {
+            entries.erase();
+        }
         context.supervisor().clusterChanged(false);
         new Firewall(context.home()).follow(null, false, call);
     }

@@ -128,7 +128,7 @@ final class NextSessions {
                     Code.UNREACHABLE,
                     ("%1$s is being removed and is still up, but accepts no commands: nothing is"
                                     + " changed. Run on %1$s safekit shutdown, then safekit cluster"
-                                    + " deconfig, and then this command again. The cause: %2$s")
+                                    + " deconfig --erase, and then this command again. The cause: %2$s")
                             .formatted(node, silent.getMessage()));
         }
     }

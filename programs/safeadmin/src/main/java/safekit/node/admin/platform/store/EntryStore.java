@@ -140,10 +140,19 @@ public final class EntryStore {
     synchronized boolean purge(RestrictedEntries restricted, String own) throws IOException {
         SharedState before = state();
         SharedState purged = restricted.purged(own, before);
+        replaceWithoutCopies(purged);
+        return !purged.equals(before);
+    }
+
+    synchronized void erase() throws IOException {
+        replaceWithoutCopies(SharedState.EMPTY);
+    }
+
+    private void replaceWithoutCopies(SharedState next) throws IOException {
         for (Path copy : Backups.of(file)) {
             Files.delete(copy);
         }
-        return !update(_ -> purged).equals(before);
+        SharedState _ = update(_ -> next);
     }
 
     /** Keeps the entries, but no longer as those of the cluster. */

@@ -63,7 +63,7 @@ final class RestrictedEntries {
     /** Whether a restricted node has later accounts or settings than a node with full access. */
     boolean hasOwnSettings(SharedState ours, SharedState theirs) {
         return ours.entries().entrySet().stream()
-                .filter(each -> shareOf(each.getKey()).equals(RestrictedShare.READ_ONLY))
+                .filter(each -> shareOf(each.getKey()).isReadOnly())
                 .anyMatch(each -> !theirs.with(each.getKey(), each.getValue()).equals(theirs));
     }
 

@@ -24,6 +24,11 @@ public interface RestrictedShare {
         return false;
     }
 
+    /** Whether an administrator's changes on a restricted node stay there. */
+    default boolean isReadOnly() {
+        return equals(READ_ONLY);
+    }
+
     /** Whether this node, which is restricted, keeps a secret that it was given locally. */
     default boolean isNeededHere(String key) throws IOException {
         return false;

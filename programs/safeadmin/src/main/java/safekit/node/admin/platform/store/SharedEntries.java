@@ -217,6 +217,17 @@ public final class SharedEntries implements AutoCloseable {
         cluster = waiting;
     }
 
+    public @Nullable String ownNodeIfRestricted() {
+        Cluster now = cluster;
+        return now != null && now.key().isRestricted() ? now.ownNode() : null;
+    }
+
+    /** Deletes all entries of a node that has left its cluster, and what is derived from them. */
+    public void erase() throws IOException {
+        store.erase();
+        notifyListeners();
+    }
+
     /** Whether the cluster keeps its key or one of the other nodes. */
     private static boolean continues(Cluster former, Cluster next) {
         return (former.key().bytes() != null && former.key().equals(next.key()))

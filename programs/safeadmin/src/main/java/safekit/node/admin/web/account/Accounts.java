@@ -56,8 +56,23 @@ public final class Accounts {
         files = new ConfFiles(home.safe().resolve("web/conf"), store);
         keys = new ApiKeys(store);
         entries.addListener(this::refresh);
-        for (String prefix : List.of("user/", "group.conf", "httpd.conf", "apikey/", "logout")) {
+        for (String prefix : List.of("group.conf", "apikey/", "logout")) {
             entries.shareWithRestricted(prefix, RestrictedShare.READ_ONLY);
+        }
+        for (String prefix : List.of("user/", WebConfig.FILE_NAME)) {
+            entries.shareWithRestricted(prefix, new RestrictedAccounts(entries));
+        }
+    }
+
+    /** Fails on a node that does not get the secrets with which a login is checked. */
+    public void requireLogins() throws CommandFailed {
+        String own = entries.ownNodeIfRestricted();
+        if (own != null && !locked(() -> new RestrictedAccounts(entries).hasReplica(own))) {
+            throw new CommandFailed(Code.FORBIDDEN, own + " accepts no logins")
+                    .because("it is a restricted node without a replica")
+                    .advise(
+                            "log in on another node, or run there: %s",
+                            "safekit cluster trust " + own);
         }
     }
 

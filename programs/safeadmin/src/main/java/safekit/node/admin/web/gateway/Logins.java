@@ -73,6 +73,7 @@ final class Logins {
                                     ? "it needs no login"
                                     : "it uses OpenID Connect");
         }
+        accounts.requireLogins();
         String user = arguments.get(GatewayOperations.NAME);
         String password = arguments.get(GatewayOperations.PASSWORD);
         if (user.length() > MAX_NAME_LENGTH || password.length() > MAX_PASSWORD_LENGTH) {
@@ -159,6 +160,7 @@ final class Logins {
     OpenIdRedirect beginOpenId(Exchange exchange, Arguments<?> arguments)
             throws CommandFailed, InterruptedException {
         WebConfig _ = authenticator.config();
+        accounts.requireLogins();
         try (var _ = admission.enter(DIRECTORY)) {
             return openId.begin(arguments.get(GatewayOperations.REDIRECT));
         } catch (CommandFailed failed) {
