@@ -21,9 +21,12 @@ import safekit.node.admin.restore.Programs;
 import safekit.node.home.ModuleHome;
 
 /** Adds a backup to a module's repository, verifies the repository and removes old backups. */
-record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan) {
+record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan, String owners) {
     /** The directory of each snapshot that holds the configuration. */
     private static final String CONFIGURATION = "safekit-configuration";
+
+    /** The file in a backup that names the accounts behind the numeric ids of its files. */
+    static final String OWNERS = "/" + CONFIGURATION + "/owners";
 
     private static final Duration LOCK_POLL = Duration.ofSeconds(2);
 
@@ -74,6 +77,7 @@ record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan) {
         Files.copy(
                 module.home().cluster().resolve("cluster.xml"),
                 programs.directory().resolve(CONFIGURATION).resolve("cluster.xml"));
+        Files.writeString(Path.of(programs.directory().toString(), OWNERS), owners);
         removeStaleLocks();
         Restic.Listing earlier = restic.list(Restic.SHORT);
         String run = Snapshot.RUN + UUID.randomUUID();
@@ -85,10 +89,8 @@ record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan) {
         command.add("--tag=" + Snapshot.SERIAL + earlier.nextSerial());
         command.add(CONFIGURATION);
         command.addAll(directories);
-        try (var parents = new MovableParents()) {
-            parents.watch(wrapper.isEmpty() ? List.of() : directories);
+        try {
             programs.run("restic backup", Programs.UNLIMITED, command);
-            parents.requireUnmoved(restic.programs().directory());
         } catch (CommandFailed failed) {
             try {
                 // For the other node, this one's lock would become stale only after 30 minutes.

@@ -3,7 +3,9 @@ package safekit.node.admin.backup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import safekit.api.CommandFailed;
 import safekit.api.Parameter;
 import safekit.api.Problem.Code;
@@ -20,8 +22,17 @@ import safekit.node.order.BackupRequests;
  * safeadmin's part of {@code safekit backup run}. The command itself runs in the script {@code
  * backup-run}.
  */
-record FreezeHandlers(Mirrors mirrors) {
+final class FreezeHandlers {
     private static final Duration POLL = Duration.ofMillis(50);
+
+    private final Mirrors mirrors;
+
+    /** By module. The next backup closes what an aborted one has left. */
+    private final Map<String, MovableParents> watched = new ConcurrentHashMap<>();
+
+    FreezeHandlers(Mirrors mirrors) {
+        this.mirrors = mirrors;
+    }
 
     FrozenDirectories begin(Call call) throws IOException, CommandFailed {
         List<String> directories = mirrors.directories(call.module());
@@ -35,15 +46,29 @@ record FreezeHandlers(Mirrors mirrors) {
         mirrors.requireSecondary(call.module());
         String refused = "the backup cannot begin";
         String _ = ask(call, refused, request.words());
+        var parents = new MovableParents();
+        try (var _ = watched.put(call.module(), parents)) {
+            parents.watch(directories);
+        }
         await(BackupRequests.State.FROZEN, call, refused);
         return new FrozenDirectories(directories);
     }
 
     void end(Call call) throws IOException, CommandFailed {
-        await(
-                BackupRequests.State.ENDED,
-                call,
-                "the backup was aborted, so its copy must not be used");
+        try (MovableParents parents = watched.remove(call.module())) {
+            await(
+                    BackupRequests.State.ENDED,
+                    call,
+                    "the backup was aborted, so its copy must not be used");
+            if (parents != null) {
+                parents.requireUnmoved(mirrors.home(call.module()).userVar());
+            } else if (MovableParents.exist(mirrors.directories(call.module()))) {
+                throw new CommandFailed(Code.CONFLICT, "the backup must not be used")
+                        .because(
+                                "safeadmin has restarted, and may have missed the move of a parent directory")
+                        .advise("repeat the backup");
+            }
+        }
         String unread = askForWarning(call, BackupRequests.UNREAD);
         if (!unread.isEmpty()) {
             call.warnWithLabel(

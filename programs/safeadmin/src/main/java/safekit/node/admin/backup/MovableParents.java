@@ -27,8 +27,8 @@ import safekit.linux.concurrent.Deadline;
 import safekit.linux.file.PinnedPath;
 
 /**
- * Watches the parents of replicated directories that another account can rename. restic reads by
- * name, so such an account could make it read root's files.
+ * Watches the parents of replicated directories that another account can rename. A backup program
+ * reads by name, so such an account could make it read root's files.
  */
 final class MovableParents implements Closeable {
     private static final Duration EVENTS_TIMEOUT = Duration.ofMinutes(1);
@@ -37,6 +37,13 @@ final class MovableParents implements Closeable {
     private final Map<WatchKey, Set<Path>> watched = new HashMap<>();
 
     private @Nullable WatchService service;
+
+    static boolean exist(List<String> directories) throws IOException {
+        try (var parents = new MovableParents()) {
+            parents.watch(directories);
+            return !parents.watched.isEmpty();
+        }
+    }
 
     /** Each directory is watched before those below it, whose paths depend on it. */
     void watch(List<String> directories) throws IOException {
@@ -72,10 +79,10 @@ final class MovableParents implements Closeable {
                 for (Path parent : each.getValue()) {
                     if (event.kind().equals(OVERFLOW)
                             || Objects.equals(event.context(), parent.getFileName())) {
-                        throw new CommandFailed(Code.CONFLICT, "the backup is discarded")
+                        throw new CommandFailed(Code.CONFLICT, "the backup must not be used")
                                 .because(
                                         parent
-                                                + " may have been moved on the secondary while restic read the files below it")
+                                                + " may have been moved on the secondary while the backup read the files below it")
                                 .advise(
                                         "find out what changes "
                                                 + parent.getParent()

@@ -248,12 +248,23 @@ final class Restic {
 
     /** Before the directory had an image, its users could give a file that name. */
     boolean hasImage(Snapshot backup, String directory) throws IOException, CommandFailed {
-        String image = directory + "/" + Image.FILE;
+        return hasFileOfRoot(backup, directory + "/" + Image.FILE);
+    }
+
+    /** The text of {@link BackupWriter#OWNERS}; empty if the backup is older than that file. */
+    String owners(Snapshot backup) throws IOException, CommandFailed {
+        return hasFileOfRoot(backup, BackupWriter.OWNERS)
+                ? run(SHORT, "dump", "--no-lock", "--quiet", backup.id(), BackupWriter.OWNERS)
+                        .text()
+                : "";
+    }
+
+    private boolean hasFileOfRoot(Snapshot backup, String path) throws IOException, CommandFailed {
         String nodes =
-                run(Programs.UNLIMITED, "ls", "--json", "--no-lock", backup.id(), image).text();
+                run(Programs.UNLIMITED, "ls", "--json", "--no-lock", backup.id(), path).text();
         for (String line : nodes.lines().toList()) {
             var node = Json.readObject(line);
-            if (image.equals(node.get("path"))
+            if (path.equals(node.get("path"))
                     && "file".equals(node.get("type"))
                     && node.get("uid") instanceof Number owner
                     && owner.longValue() == 0) {

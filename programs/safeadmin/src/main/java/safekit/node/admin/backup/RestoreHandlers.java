@@ -3,6 +3,7 @@ package safekit.node.admin.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,12 +11,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.BackupOperations;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.diagnostics.health.IdCorrections;
 import safekit.core.replication.backup.FileSelection;
 import safekit.linux.file.PinnedPath;
 import safekit.linux.mount.MountCalls;
 import safekit.linux.mount.MountOptions;
+import safekit.node.admin.health.IdComparison;
 import safekit.node.admin.platform.link.JobLauncher;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.restore.Programs;
@@ -78,7 +82,25 @@ record RestoreHandlers(Restore restores, BackupStore store, PromotedCopies promo
     }
 
     void restore(Call call) throws IOException, CommandFailed {
-        restores.restore(find(call), call);
+        Backup backup = find(call);
+        if (!call.has(BackupOperations.TARGET)
+                && Files.notExists(restores.mirrors().home(call.module()).generationSlots())) {
+            requireSameIds(backup);
+        }
+        restores.restore(backup, call);
+    }
+
+    /** On a new server, the numeric owners of the files may be other accounts. */
+    private void requireSameIds(Backup backup) throws IOException, CommandFailed {
+        IdCorrections corrections =
+                new IdComparison(restores.mirrors().context())
+                        .toMatch("the backup", backup.restic().owners(backup.snapshot()));
+        if (!corrections.arguments().isEmpty()) {
+            throw new CommandFailed(
+                            Code.CONFLICT, "the restored files would belong to other accounts")
+                    .because("their uids or gids differ on this node")
+                    .advise("first run on both nodes: %s", corrections.command());
+        }
     }
 
     /**

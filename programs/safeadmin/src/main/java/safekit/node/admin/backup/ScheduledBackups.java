@@ -22,6 +22,7 @@ import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
 import safekit.core.replication.backup.DataSize;
 import safekit.core.replication.backup.RepositoryState;
+import safekit.node.admin.health.IdComparison;
 import safekit.node.admin.platform.link.JobLauncher;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.supervision.ModuleStates;
@@ -152,6 +153,24 @@ final class ScheduledBackups implements ProblemBoard.Source {
         }
     }
 
+    /**
+     * From the primary, which also sees the files in an image. Their lack must not stop a backup.
+     */
+    private String owners(LocalModule local, Call call) {
+        try {
+            String own = mirrors.ownNode();
+            String primary =
+                    local.isPromoted()
+                            ? own
+                            : mirrors.context().nodes().peerOf(local.home()).orElse(own);
+            return new IdComparison(mirrors.context()).owners(primary, local.home().name());
+        } catch (IOException | CommandFailed e) {
+            call.warnWithLabel(
+                    "this backup lacks the names of its files' owners: " + e.getMessage());
+            return "";
+        }
+    }
+
     private void backUp(LocalModule local, BackupStore.Settings settings, Call call)
             throws IOException, CommandFailed {
         String module = local.name();
@@ -161,7 +180,8 @@ final class ScheduledBackups implements ProblemBoard.Source {
         try {
             Restic restic = local.restic(settings, progress, call);
             DataSize size = measure(restic, local, call);
-            var writer = new BackupWriter(restic, local.home(), settings.plan());
+            var writer =
+                    new BackupWriter(restic, local.home(), settings.plan(), owners(local, call));
             List<String> directories = mirrors.directories(local.home().name());
             Snapshot backup;
             if (local.isPromoted()) {

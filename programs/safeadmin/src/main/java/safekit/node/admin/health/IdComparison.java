@@ -5,11 +5,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import safekit.api.CommandFailed;
+import safekit.api.catalog.MonitoringOperations;
 import safekit.api.monitoring.HealthFacts;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.health.Fact;
+import safekit.core.diagnostics.health.FactCodec;
 import safekit.core.diagnostics.health.IdCorrections;
 import safekit.core.diagnostics.health.NodeFacts;
 import safekit.node.admin.platform.DaemonContext;
@@ -31,6 +34,27 @@ public record IdComparison(DaemonContext context) {
     /** All differences for a configured module, including the missing accounts. */
     public IdCorrections with(String node, ModuleConfig config) throws IOException, CommandFailed {
         return compare(node, config.directories(), serviceUsers(config), IdCorrections::all);
+    }
+
+    /** The accounts that own the module's files or run its services on that node, as text. */
+    public String owners(String node, String module) throws IOException, CommandFailed {
+        var query = MonitoringOperations.HEALTHCHECK_FACTS.forModule(module);
+        return HealthFacts.parse(context.client().run(node, query, TIMEOUT)).stream()
+                .filter(each ->
+                        each instanceof Fact.Account
+                                || each instanceof Fact.Owner
+                                || each instanceof Fact.Unit)
+                .map(FactCodec::print)
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** What this node must change to give the ids of those {@link #owners} the same meaning. */
+    public IdCorrections toMatch(String source, String owners) throws IOException, CommandFailed {
+        var saved = new NodeFacts(source, HealthFacts.parse(owners));
+        List<Fact> accounts =
+                AccountFacts.lookUp(keys(saved, Fact.Kind.USER), keys(saved, Fact.Kind.GROUP));
+        return IdCorrections.all(
+                saved, new NodeFacts(context.cluster().required().ownNode(), accounts));
     }
 
     public static List<String> serviceUsers(ModuleConfig config) throws IOException {
