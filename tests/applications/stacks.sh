@@ -184,6 +184,9 @@ mail_changes() {
     step "the scripts in /etc/cron.daily and its siblings run only on the primary"
     expect '^ran ran ran end $' periodic_jobs_on node1
     expect '^end $' periodic_jobs_on node2
+    step "a new password reaches the secondary"
+    on node1 chpasswd <<<reader:secret # With a new salt.
+    await on node2 grep -qxF "$(on node1 getent shadow reader)" /etc/shadow
     step "the secondary's local mail is delivered"
     on node2 runuser -u reader -- sh -c '{ printf "Subject: 2\n\n"; seq 100000; } | timeout 20 /usr/sbin/sendmail -FCron -i -oem info'
     echo 2 >>"$work/mail.acknowledged"

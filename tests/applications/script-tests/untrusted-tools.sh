@@ -168,6 +168,21 @@ test_untrusted_copies_stay_behind_a_closed_directory() {
     prints '^Copied /srv/keys/site/key' "$SAFEBIN/copy-files" unpack /run/copy.tgz
 }
 
+test_untrusted_copies_of_a_login_replace_only_that_password() {
+    local wanted other
+    for name in ann bob; do useradd $name && chpasswd <<<"$name:first"; done
+    chage -E 2099-01-01 ann
+    wanted=$(getent shadow ann)
+    printf '%s\n' 'file /etc/shadow/ann' 'login bob' | "$SAFEBIN/copy-files" pack /run/copy.tgz
+    for name in ann bob; do chpasswd <<<"$name:second" && chage -E -1 $name; done
+    other=$(getent shadow bob)
+    "$SAFEBIN/copy-files" unpack /run/copy.tgz /run/saved
+    [ "$(getent shadow ann bob)" = "$wanted"$'\n'"$other" ] || fail "$(getent shadow ann bob)"
+    prints '^600$' stat -c %a /run/saved/shadow
+    "$SAFEBIN/copy-files" remove /etc/shadow/ann /run/saved
+    prints '^ann:!' getent shadow ann
+}
+
 test_untrusted_copies_keep_their_attributes_behind_a_link_of_root() {
     local top='/srv/a&b|c\d' name
     mkdir -p "$top/private/sub"

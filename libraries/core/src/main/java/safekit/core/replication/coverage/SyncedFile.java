@@ -27,6 +27,9 @@ public record SyncedFile(String own, @Nullable String stored, @Nullable Seen las
 
     public static final long MAX_BYTES = 256 << 20;
 
+    /** Followed by a user's name, this path stands for that user's password and expiry dates. */
+    public static final String LOGIN = "/etc/shadow/";
+
     /** What this node's version meant when the node last looked at it. */
     public enum Standing {
         /** It was the module's version. */
@@ -125,12 +128,15 @@ public record SyncedFile(String own, @Nullable String stored, @Nullable Seen las
 
     public static Problem conflict(String module, String path) {
         String word = CommandText.shellWord(path);
-        return unsynced(module, path, Text.phrase("files.conflict"))
-                .fixedBy(
-                        Fix.run("mv -b %s %s.bak".formatted(word, word)).when("when.filePrimary"),
-                        Fix.run("safekit module copy-files %s -m %s".formatted(word, module))
-                                .when("when.fileOwn"),
-                        Coverage.declareLocal(module, path));
+        Problem problem = unsynced(module, path, Text.phrase("files.conflict"));
+        Fix move = Fix.run("mv -b %s %s.bak".formatted(word, word)).when("when.filePrimary");
+        Fix claim =
+                Fix.run("safekit module copy-files %s -m %s".formatted(word, module))
+                        .when("when.fileOwn");
+        Fix local = Coverage.declareLocal(module, path);
+        return path.startsWith(LOGIN)
+                ? problem.fixedBy(claim, local)
+                : problem.fixedBy(move, claim, local);
     }
 
     public static Problem unsynced(String module, String path, Text reason) {

@@ -12,6 +12,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ServiceOperations;
 import safekit.core.config.module.replication.Paths;
+import safekit.core.replication.coverage.SyncedFile;
 import safekit.core.replication.coverage.UsedFiles;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.coverage.StandbyFiles;
@@ -31,6 +32,13 @@ public record FileTransfer(DaemonContext context) {
 
     /** The real path of a file that an administrator has named. */
     String copyable(Path file) throws IOException, CommandFailed {
+        if (file.toString().startsWith(SyncedFile.LOGIN)) {
+            CommandFailed.require(
+                    !file.endsWith("root")
+                            && !new FileVersions().of(file.toString()).equals(SyncedFile.ABSENT),
+                    "%s is root, or no local user of this node".formatted(file.getFileName()));
+            return file.toString();
+        }
         if (!file.isAbsolute() || !(Files.isSymbolicLink(file) || Files.isRegularFile(file))) {
             throw new CommandFailed(
                             Code.NOT_FOUND,

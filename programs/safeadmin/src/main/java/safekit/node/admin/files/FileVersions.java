@@ -41,7 +41,8 @@ final class FileVersions {
     private record Known(Map<String, Object> status, String version) {}
 
     String of(String path) throws IOException {
-        Path file = Path.of(path);
+        boolean isLogin = path.startsWith(SyncedFile.LOGIN);
+        Path file = isLogin ? Path.of(SyncedFile.LOGIN) : Path.of(path);
         Map<String, Object> status;
         try {
             status = Files.readAttributes(file, "unix:ino,ctime,size", LinkOption.NOFOLLOW_LINKS);
@@ -54,11 +55,20 @@ final class FileVersions {
         }
         var changed = (FileTime) Objects.requireNonNull(status.get("ctime"));
         boolean isSettled = changed.toInstant().plus(SETTLED).isBefore(Instant.now());
-        String version = read(file);
+        String version =
+                isLogin ? login(file, path.substring(SyncedFile.LOGIN.length())) : read(file);
         if (isSettled) {
             known.put(path, new Known(status, version));
         }
         return version;
+    }
+
+    private static String login(Path shadow, String user) throws IOException {
+        return Files.readAllLines(shadow, StandardCharsets.ISO_8859_1).stream()
+                .filter(line -> line.startsWith(user + ":"))
+                .findFirst()
+                .map(DigestUtils::sha256Hex)
+                .orElse(SyncedFile.ABSENT);
     }
 
     private static String read(Path file) throws IOException {

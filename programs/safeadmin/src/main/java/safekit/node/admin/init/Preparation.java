@@ -18,6 +18,7 @@ import safekit.core.config.module.application.User;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.replication.coverage.ScheduledJobs;
 import safekit.core.replication.coverage.StandbyDifferences;
+import safekit.core.replication.coverage.SyncedFile;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.files.FileTransfer;
 import safekit.node.admin.platform.DaemonContext;
@@ -67,8 +68,8 @@ public record Preparation(
                 lines.add(phrase("init.prepare.ownCrontab", each));
             }
         }
-        if (!files().isEmpty()) {
-            lines.add(phrase("init.prepare.files", String.join(", ", files())));
+        if (!plainFiles().isEmpty()) {
+            lines.add(phrase("init.prepare.files", String.join(", ", plainFiles())));
         }
         lines.add(phrase("init.prepare.accounts"));
         if (!values("LOGIN").isEmpty()) {
@@ -84,7 +85,15 @@ public record Preparation(
         return templates.stream().flatMap(each -> each.values(key).stream()).distinct().toList();
     }
 
+    /** What the module syncs, including the passwords of its users. */
     List<String> files() {
+        return Stream.concat(
+                        plainFiles().stream(),
+                        values("LOGIN").stream().map(SyncedFile.LOGIN::concat))
+                .toList();
+    }
+
+    private List<String> plainFiles() {
         return Stream.concat(synced.stream(), crontabs.keySet().stream().filter(this::isCopied))
                 .distinct()
                 .toList();
