@@ -4864,6 +4864,9 @@ paths:
                 to:
                   type: string
                   description: The node that becomes primary; by default the one with the newest data
+                discard:
+                  type: boolean
+                  description: Overwrite the old files that the quarantine cannot take
                 dryRun:
                   type: boolean
                   description: Check only, and change nothing
@@ -8567,6 +8570,11 @@ paths:
       x-operation: cluster deconfig
       x-command: safekit cluster deconfig
       parameters:
+      - name: erase
+        in: query
+        description: Also delete this node's copy of the web accounts, the CA's key, and the settings of notifications, buckets and backups
+        schema:
+          type: boolean
       - name: wait
         in: query
         description: Wait up to this many seconds for the job to end

@@ -194,7 +194,7 @@ lost_peer() {
     reaches node1 redis 'ALONE Ready'
     expect 'node2 is unreachable.*--force' release redis --yes
     logged redis.release release redis --force --yes
-    REDISCLI_AUTH=$password expect 77 on node1 redis-cli config get maxclients
+    expect 77 on node1 env REDISCLI_AUTH="$password" redis-cli config get maxclients
     expect NOAUTH on node1 redis-cli ping
     expect '^bind 127' on node1 grep ^bind /etc/redis/redis.conf.before-safekit
     boot node2

@@ -2,6 +2,7 @@ package safekit.node.cluster;
 
 import java.io.IOException;
 import java.net.Inet4Address;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,8 +18,8 @@ import safekit.linux.net.Interfaces;
 import safekit.linux.sys.ProcFile;
 
 /**
- * Warns when this node's new address would disappear together with its old one. Linux removes all
- * IPv4 addresses of a subnet with the first one, unless {@code promote_secondaries} is on. The node
+ * Keeps this node's new address from disappearing together with its old one. Linux removes all IPv4
+ * addresses of a subnet with the first one, unless {@code promote_secondaries} is on. The node
  * would lose its heartbeats, and both nodes would become primary.
  */
 public final class SecondaryAddresses {
@@ -26,13 +27,35 @@ public final class SecondaryAddresses {
 
     private SecondaryAddresses() {}
 
-    /** One warning for each address of the next cluster that depends on an obsolete one. */
+    /** An address of the next cluster that depends on an obsolete one. */
+    private record Dependent(String link, String first, String own) {}
+
+    /** Turns promote_secondaries on where that is needed and possible. */
+    public static void protect(Cluster before, Cluster next) throws IOException {
+        for (Dependent each : dependents(before, next.config(), next.ownNode())) {
+            if (Files.isWritable(setting(each.link()))) {
+                Files.writeString(setting(each.link()), "1");
+            }
+        }
+    }
+
+    /** One warning for each address that {@link #protect} cannot protect, as in a container. */
     public static List<String> warnings(Cluster before, ClusterConfig next, String ownNode)
+            throws IOException {
+        return dependents(before, next, ownNode).stream()
+                .filter(each -> !Files.isWritable(setting(each.link())))
+                .map(each ->
+                        "Warning: removing %s from %s would also remove %s and cause a split brain. Before you remove it, set net.ipv4.conf.all.promote_secondaries=1 for %s"
+                                .formatted(each.first(), each.link(), each.own(), ownNode))
+                .toList();
+    }
+
+    private static List<Dependent> dependents(Cluster before, ClusterConfig next, String ownNode)
             throws IOException {
         Set<String> needed = addresses(next, ownNode);
         Set<String> obsolete = addresses(before.config(), before.ownNode());
         obsolete.removeAll(needed);
-        var warnings = new ArrayList<String>();
+        var found = new ArrayList<Dependent>();
         for (Interface link : obsolete.isEmpty() ? List.<Interface>of() : Interfaces.read().all()) {
             for (InterfaceAddress address : link.addresses()) {
                 String own = address.address().getHostAddress();
@@ -42,15 +65,11 @@ public final class SecondaryAddresses {
                                 && needed.contains(own)
                                 && obsolete.contains(first);
                 if (depends && !promotes("all") && !promotes(link.name())) {
-                    warnings.add(
-                            ("Warning: removing %s from %s would also remove %s and cause a split brain."
-                                            + " Before you remove it, run on %s:"
-                                            + " sysctl -w net.ipv4.conf.all.promote_secondaries=1")
-                                    .formatted(first, link.name(), own, ownNode));
+                    found.add(new Dependent(link.name(), first, own));
                 }
             }
         }
-        return warnings;
+        return found;
     }
 
     /** The kernel lists the primary address of a subnet before its secondary ones. */
@@ -63,7 +82,11 @@ public final class SecondaryAddresses {
     }
 
     private static boolean promotes(String link) throws IOException {
-        return !ProcFile.line(SETTINGS.resolve(link).resolve("promote_secondaries")).equals("0");
+        return !ProcFile.line(setting(link)).equals("0");
+    }
+
+    private static Path setting(String link) {
+        return SETTINGS.resolve(link).resolve("promote_secondaries");
     }
 
     private static Set<String> addresses(ClusterConfig config, String name) {

@@ -45,7 +45,7 @@ class NamesAndAddressesTest extends OnTwoNodes {
     }
 
     @Test
-    void an_old_address_that_would_take_the_new_one_with_it_is_warned_of() {
+    void an_old_address_does_not_take_the_new_one_with_it() {
         pair.paired();
         Lan lan = pair.lab().lans().getFirst();
         String old = node2.host().address(lan);
@@ -55,11 +55,7 @@ class NamesAndAddressesTest extends OnTwoNodes {
                 .orThrow();
         node2.sh("ip addr add %s/24 dev eth0".formatted(next)).orThrow();
 
-        String warning = replace(old, next);
-        assertThat(warning)
-                .containsOnlyOnce(
-                        "Warning: removing %s from eth0 would also remove %s".formatted(old, next));
-        node2.sh(warning.substring(warning.indexOf("sysctl"))).orThrow();
+        assertThat(replace(old, next)).isEmpty();
         node2.sh("ip addr del %s/24 dev eth0".formatted(old)).orThrow();
         assertThat(node2.sh("ip -4 addr show eth0").out()).contains(next + "/24");
 

@@ -267,13 +267,16 @@ class SnapshotTest extends OnTwoNodes {
 
     @Test
     void logsave_writes_the_whole_log_and_replaces_no_file() {
+        node1.order("printi", "connected with " + DB_PASSWORD);
         node1.order("logsave", "-A", "-l", "ja", "/tmp/verbose.log");
         node1.safekit("-H", "node1", "logsave", "-m", "notes", "/tmp/normal.log").orThrow();
 
         String normal = node1.sh("cat /tmp/normal.log").out();
         assertThat(normal).contains("Local state PRIM Ready").doesNotContain("| I |");
         assertThat(node1.attempt("log", "-s", "100000").out()).startsWith(normal);
-        assertThat(node1.sh("cat /tmp/verbose.log").out()).contains("| I |");
+        assertThat(node1.sh("cat /tmp/verbose.log").out())
+                .contains("| I |", "connected with")
+                .doesNotContain(DB_PASSWORD);
         assertThat(node1.attempt("logsave", "/tmp/normal.log").err())
                 .contains("/tmp/normal.log already exists");
         assertThat(node1.safekit("-H", "node1", "snapshot", "-m", "notes", "/tmp").err())

@@ -140,13 +140,19 @@ public final class ServiceAdvice {
                         .toList();
     }
 
-    /** Names the directories with {@code commit="sync"} that newly added services use. */
-    public static List<Text> ofCommitMode(
+    /** Names the directories with {@code commit="sync"} to which newly added services write. */
+    public static List<String> needingCommitOnWrite(
             Rfs rfs, List<ObservedService> services, List<ServiceDescription> templates) {
         List<String> used =
                 Stream.concat(
                                 services.stream()
                                         .flatMap(each -> each.paths().stream())
+                                        .filter(each ->
+                                                each.evidence()
+                                                                .compareTo(
+                                                                        ObservedService.Evidence
+                                                                                .READ_WRITE_PATH)
+                                                        <= 0)
                                         .map(ObservedService.UsedPath::path),
                                 templates.stream().flatMap(each -> each.values("DATA").stream()))
                         .toList();
@@ -156,7 +162,6 @@ public final class ServiceAdvice {
                 .map(ReplicatedDirectory::directory)
                 .filter(directory ->
                         used.stream().anyMatch(path -> Paths.contains(directory, path)))
-                .map(directory -> phrase("init.prepare.commit", directory))
                 .toList();
     }
 }

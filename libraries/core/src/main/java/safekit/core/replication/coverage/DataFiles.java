@@ -20,7 +20,7 @@ public final class DataFiles {
                             + "|var/lib/(alternatives|apt|dnf|dpkg|rpm|sss|sudo|ucf)"
                             + "|var/cache/(apparmor|apt|debconf|dnf|fontconfig|ldconfig|man|nscd|yum)"
                             + "|var/cache/(apache2|containers|httpd|libvirt|nginx|samba)"
-                            + "|var/lib/(systemd|cni|containerd|nfs|nginx|php|libvirt/qemu/domain-[^/]+))/"
+                            + "|var/lib/(systemd|cni|containerd|nfs|nginx|php/(?!sessions?/)[^/]+|libvirt/qemu/domain-[^/]+))/"
                             + "|(^/var/lib/docker|/containers/storage)/(?!volumes/[^/]+/_data/)"
                             + "|/(libpod|overlay2|overlay-(containers|images|layers))/");
 

@@ -17,6 +17,7 @@ import safekit.node.admin.platform.firewall.Firewall;
 import safekit.node.admin.platform.supervision.Supervisor;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
+import safekit.node.cluster.SecondaryAddresses;
 import safekit.node.local.Reporter;
 import safekit.node.order.ModuleCommandCodec;
 
@@ -112,6 +113,8 @@ public final class LocalClusterChange {
                 reporter);
         if (previous == null) {
             new Firewall(context.home()).adopt(reporter);
+        } else {
+            SecondaryAddresses.protect(previous, cluster.required());
         }
         sources.follow(previous, marks, reporter);
         supervisor.clusterChanged(true);

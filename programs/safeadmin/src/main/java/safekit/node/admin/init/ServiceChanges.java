@@ -23,7 +23,6 @@ import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.replication.Paths;
 import safekit.core.config.module.replication.ReplicatedDirectory;
-import safekit.core.config.module.replication.Rfs;
 import safekit.core.diagnostics.problem.Text;
 import safekit.node.admin.config.archive.Template;
 import safekit.node.admin.config.change.Change;
@@ -87,19 +86,26 @@ public record ServiceChanges(DaemonContext context, Call call) {
         if (!preparation.files().isEmpty() && config.replication().fileStore().isEmpty()) {
             replicated.add(ReplicatedDirectory.fileStoreOf(module.name()));
         }
+        List<String> unsynced =
+                ServiceAdvice.needingCommitOnWrite(
+                        config.replication(), preparation.services(), preparation.templates());
         return Optional.of(
                 new Change(
-                        summary(learned, added, config),
-                        xml ->
-                                withParts(
-                                        withLists(
-                                                user.servicesVariable().isPresent()
-                                                        ? xml
-                                                        : ConfigEdits.withServiceLists(xml),
-                                                services,
-                                                helpers),
-                                        replicated,
-                                        learned),
+                        summary(learned, added, unsynced),
+                        xml -> {
+                            String listed =
+                                    withLists(
+                                            user.servicesVariable().isPresent()
+                                                    ? xml
+                                                    : ConfigEdits.withServiceLists(xml),
+                                            services,
+                                            helpers);
+                            return withParts(
+                                    FilledTemplate.withCommitOnWrite(
+                                            listed, config.replication(), unsynced),
+                                    replicated,
+                                    learned);
+                        },
                         next -> ModuleServices.managed(next.user()).equals(services),
                         !RestartSurvey.selectsServices(module, config),
                         preparation.scripts(),
@@ -137,18 +143,11 @@ public record ServiceChanges(DaemonContext context, Call call) {
     }
 
     private static String summary(
-            LearnedServices learned, List<String> added, ModuleConfig config) {
+            LearnedServices learned, List<String> added, List<String> unsynced) {
         var reasons = new ArrayList<>(learned.directories().reasons());
         reasons.addAll(learned.ports().reasons());
         reasons.addAll(learned.preparation().plan());
-        Rfs rfs = config.rfs();
-        if (rfs != null) {
-            reasons.addAll(
-                    ServiceAdvice.ofCommitMode(
-                            rfs,
-                            learned.preparation().services(),
-                            learned.preparation().templates()));
-        }
+        unsynced.forEach(each -> reasons.add(Text.phrase("init.prepare.commit", each)));
         return "The module also runs %s.\n%s".formatted(String.join(", ", added), english(reasons));
     }
 

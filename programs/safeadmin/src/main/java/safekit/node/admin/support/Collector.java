@@ -16,6 +16,7 @@ import safekit.api.catalog.MonitoringOperations;
 import safekit.api.catalog.SupportOperations;
 import safekit.api.config.ArchivePiece;
 import safekit.api.support.SavedFiles;
+import safekit.core.diagnostics.support.Redactor;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
@@ -80,10 +81,12 @@ record Collector(Home home, Path scratch) {
         boolean verbose = call.has(MonitoringOperations.ALL_LEVELS);
         List<LogEntry> entries =
                 TimeLimit.after(TO_WRITE).run(() -> readLog(module.log(), verbose));
+        Redactor redactor =
+                TimeLimit.after(TO_WRITE).run(() -> Configurations.read(module)).redactor();
         ExportedFile.Content lines =
                 out -> {
                     for (LogEntry entry : entries) {
-                        out.write(DatabaseExports.line(entry).getBytes(UTF_8));
+                        out.write(redactor.mask(DatabaseExports.line(entry)).getBytes(UTF_8));
                     }
                 };
         return new SavedFiles(target.toString(), write(target, call, lines), List.of());

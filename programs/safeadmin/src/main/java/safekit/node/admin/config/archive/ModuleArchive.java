@@ -20,7 +20,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
@@ -71,6 +74,7 @@ public final class ModuleArchive {
         var recorded = new TreeMap<Path, Access>(Comparator.reverseOrder());
         try (ZipFile zip = open(archive)) {
             long remaining = LARGEST;
+            Set<String> closed = closedNames(zip, archive);
             for (Map.Entry<Path, ZipEntry> each : entries(zip, archive).entrySet()) {
                 Path target = directory.resolve(each.getKey());
                 ZipEntry entry = each.getValue();
@@ -85,6 +89,9 @@ public final class ModuleArchive {
                 Access access = ArchiveEntries.access(entry);
                 if (access != null) {
                     recorded.put(target, access);
+                } else if (closed.contains(entry.getName())) {
+                    String mode = isDirectory(entry) ? "rwx------" : "rw-------";
+                    recorded.put(target, new Access(mode, "root", "root"));
                 }
             }
         }
@@ -92,6 +99,16 @@ public final class ModuleArchive {
             throw invalid(archive, "no " + USERCONFIG + inFolder(directory));
         }
         return applyAccess(directory, recorded);
+    }
+
+    /** The entries that another zip tool has recorded as closed to other users. */
+    private static Set<String> closedNames(ZipFile zip, Path archive) throws IOException {
+        Set<Integer> closed = UnixModes.closedEntries(archive);
+        List<String> names = zip.stream().map(ZipEntry::getName).toList();
+        return IntStream.range(0, names.size())
+                .filter(closed::contains)
+                .mapToObj(names::get)
+                .collect(Collectors.toSet());
     }
 
     /** The content of the archive's userconfig.xml. */

@@ -107,6 +107,15 @@ class ModuleArchiveTest {
     }
 
     @Test
+    void what_zip_has_recorded_as_private_stays_private() throws Exception {
+        shell(
+                "echo x | tee conf/login conf/public; chmod 640 conf/login; zip -q -r ../a.safe conf");
+        ModuleArchive.unpack(archive, unpacked);
+        assertThat(mode("conf/login")).isEqualTo("rw-------");
+        assertThat(mode("conf/public")).isEqualTo("rw-r--r--");
+    }
+
+    @Test
     void a_damaged_or_truncated_archive_is_refused() throws Exception {
         shell("zip -q -0 -r ../a.safe conf");
         String whole = Files.readString(archive, ISO_8859_1);
