@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import safekit.core.diagnostics.message.CommandText;
 import safekit.core.imports.DockerObjects.Container;
 import safekit.core.imports.DockerPaths.Kind;
 import safekit.core.imports.DockerPaths.Mode;
@@ -166,6 +167,17 @@ public record DockerPlan(
         if (engine.securityOptions().stream().anyMatch(each -> each.contains("name=userns"))) {
             objections.add(
                     "userns-remap takes its ids from each node's /etc/subuid. Protect the whole server with server.safe instead");
+        }
+        for (String unit : engine.dependentUnits()) {
+            objections.add(
+                    "%1$s stops with Docker, and its ExecStop can remove containers, as compose down does. Protect the whole server with server.safe instead, or leave the containers to the module: %2$s"
+                            .formatted(
+                                    unit,
+                                    "mkdir -p %1$s && printf '[Service]\\nExecStop=\\nExecStopPost=\\n' >%1$s/keep-containers.conf && systemctl disable %2$s"
+                                            .formatted(
+                                                    CommandText.shellWord(
+                                                            "/etc/systemd/system/" + unit + ".d"),
+                                                    CommandText.shellWord(unit))));
         }
         for (String namespace : engine.otherNamespaces()) {
             objections.add(

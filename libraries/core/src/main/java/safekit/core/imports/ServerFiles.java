@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -44,11 +45,20 @@ public record ServerFiles(
     private record Mount(String type, String device) {}
 
     /**
-     * The paths that the copy must not have: the administrator's choice, SafeKit with its keys, the
-     * data of the machine's modules, and swap files. The source still has to resolve their links.
+     * The paths that the administrator has excluded. The source still has to resolve their links.
      */
-    public static List<String> unwanted(
-            ServerFacts facts, ImportSettings settings, List<String> ofSafeKit) {
+    public static List<String> chosen(ImportSettings settings) {
+        return settings.excluded().stream()
+                .map(each -> each.stripLeading().replaceFirst("[/ ]+$", ""))
+                .filter(path -> path.startsWith("/"))
+                .toList();
+    }
+
+    /**
+     * The files that the copy must not have under any path: SafeKit with its keys, the data of the
+     * machine's modules, and swap files. The source still has to resolve their links.
+     */
+    public static List<String> forbidden(ServerFacts facts, List<String> ofSafeKit) {
         Stream<String> swapFiles =
                 Stream.concat(
                         facts.rows("swap", 2).stream()
@@ -59,8 +69,6 @@ public record ServerFiles(
                                 .map(row -> ServerFacts.unescape(row.get(2)))
                                 .filter(path -> !path.startsWith("/dev/")));
         return Stream.of(
-                        settings.excluded().stream()
-                                .map(each -> each.stripLeading().replaceFirst("[/ ]+$", "")),
                         ofSafeKit.stream(),
                         NEVER_COPIED.stream(),
                         facts.moduleElements("replicated").map(each -> each.value("dir")),
@@ -72,7 +80,51 @@ public record ServerFiles(
     }
 
     /**
-     * @param unwanted the result of {@link #unwanted}, without links
+     * The other paths that show these files, because a file system is mounted more than once.
+     *
+     * @param paths without links
+     */
+    public static List<String> aliases(ServerFacts facts, List<String> paths) {
+        List<View> views = facts.rows("view", 3).stream().map(View::of).toList();
+        var aliases = new TreeSet<String>();
+        for (String path : paths) {
+            for (View own : views.stream().filter(each -> isIn(path, each.point())).toList()) {
+                String inside = own.root() + path.substring(own.point().length());
+                for (View other :
+                        views.stream()
+                                .filter(each -> each.device().equals(own.device()))
+                                .toList()) {
+                    if (isIn(inside, other.root())) {
+                        aliases.add(other.point() + inside.substring(other.root().length()));
+                    } else if (isIn(other.root(), inside)) {
+                        aliases.add(other.point());
+                    }
+                }
+            }
+        }
+        aliases.remove("");
+        aliases.removeAll(paths);
+        return List.copyOf(aliases);
+    }
+
+    /** A mount that shows a directory of a file system. The top directory is the empty path. */
+    private record View(String point, String device, String root) {
+        static View of(List<String> row) {
+            return new View(path(row.get(0)), row.get(1), path(row.get(2)));
+        }
+
+        private static String path(String escaped) {
+            return escaped.equals("/") ? "" : ServerFacts.unescape(escaped);
+        }
+    }
+
+    private static boolean isIn(String path, String directory) {
+        return CopyList.isBelow(path, List.of(directory));
+    }
+
+    /**
+     * @param unwanted the {@link #chosen} and {@link #forbidden} paths without links, and the
+     *     {@link #aliases} of the latter
      */
     public static ServerFiles of(ServerFacts facts, List<String> unwanted) {
         var files =

@@ -97,6 +97,11 @@ public final class ServerPlan {
                     source
                             + " runs SafeKit, and would be powered off. Run init on that node, without FROM");
         }
+        for (String file : facts.all("firewall-hook")) {
+            objections.add(
+                    "%s loads firewall rules when the network starts. That does not happen in a container, so hidden ports would be open. Load the rules with a unit instead, such as nftables.service or netfilter-persistent.service"
+                            .formatted(file));
+        }
         objections.addAll(survey.objections());
         return objections;
     }

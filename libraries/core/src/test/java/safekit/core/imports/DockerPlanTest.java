@@ -191,6 +191,7 @@ class DockerPlanTest {
                 Map.of("lan", "eth1"),
                 List.of("172.17.0.1"),
                 List.of(),
+                List.of(),
                 true);
     }
 
@@ -214,9 +215,11 @@ class DockerPlanTest {
                         Map.of(),
                         List.of(),
                         List.of("k8s.io"),
+                        List.of("shop.service"),
                         false);
         assertThat(String.join("\n", plan(engine, container(Map.of())).objections()))
                 .contains("swarm", "zfs", "overlay2.size", "userns-remap", "k8s.io", "untrusted")
+                .contains("systemctl disable shop.service")
                 .contains("/images is a link", "is inside /images", "/elsewhere")
                 .contains("/images/link", "/images/fstab", "/images/volumes");
     }

@@ -2,6 +2,7 @@ package safekit.core.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,9 +77,9 @@ class ServerPlanTest {
     /** Each file system has 1 GiB. The given lines come before those of the machine. */
     private static ServerSurvey survey(String lines) {
         var facts = ServerFacts.parse(lines + "\n" + MACHINE);
-        var files =
-                ServerFiles.of(
-                        facts, ServerFiles.unwanted(facts, settings(), List.of("/opt/safekit")));
+        var unwanted = new ArrayList<>(ServerFiles.forbidden(facts, List.of("/opt/safekit")));
+        unwanted.addAll(ServerFiles.chosen(settings()));
+        var files = ServerFiles.of(facts, unwanted);
         String volumes =
                 CopyList.text(
                         files.local().stream().map("volume\t1073741824\t1000\t"::concat).toList());
@@ -98,6 +99,27 @@ class ServerPlanTest {
         assertThat(files.excluded())
                 .contains("/backup", "/opt/safekit", "/srv/a&b", "/swap file", "/var/www", "/home")
                 .contains("/etc/safekit-moved");
+    }
+
+    @Test
+    void the_keys_and_the_image_are_excluded_under_each_of_their_paths() {
+        var facts =
+                ServerFacts.parse(
+                        """
+                        view\t/ 8:1 /
+                        view\t/data 8:17 /
+                        view\t/var 8:17 /var
+                        view\t/mnt/key\\x20s 8:17 /var/safekit/cluster
+                        view\t/mnt/root 8:1 /
+                        view\t/srv/www 8:17 /var/www
+                        view\t/other 8:33 /
+                        """);
+        assertThat(ServerFiles.aliases(facts, List.of("/var/safekit", "/opt/safekit")))
+                .containsExactly(
+                        "/data/var/safekit",
+                        "/mnt/key s",
+                        "/mnt/root/opt/safekit",
+                        "/mnt/root/var/safekit");
     }
 
     @Test
@@ -147,6 +169,7 @@ class ServerPlanTest {
         "architecture\taarch64, aarch64",
         "systemd\tsystemd 219, kvm.safe",
         "moved\toffice, office",
+        "firewall-hook\t/etc/network/interfaces, /etc/network/interfaces",
         "safeadmin\tactive, without FROM",
         "mounted\t/mnt/a\\x0ab ext4 /dev/sde, /mnt/a\\x0ab",
         "mounted\t/mnt/a\\xffb ext4 /dev/sde, /mnt/a\\xffb"

@@ -12,6 +12,7 @@ import safekit.api.Problem.Code;
 import safekit.core.imports.CopyList;
 import safekit.core.imports.Import;
 import safekit.core.imports.ImportSettings;
+import safekit.core.imports.RsyncExit;
 import safekit.core.imports.SshLogin;
 
 /**
@@ -23,8 +24,6 @@ record CopyPass(
         SourceHost host, OpenImage image, CopyList list, ImportSettings settings, boolean isLive) {
     private static final String EXCLUDES = "import/excludes";
     private static final String CHANGED = "import/changed";
-    private static final int SOME_FILES_FAILED = 23;
-    private static final int FILES_VANISHED = 24;
     private static final long NEARLY_FULL = 256 << 20;
 
     private static final List<String> RSYNC =
@@ -101,8 +100,7 @@ record CopyPass(
         command.add("root/");
         OpenImage.Outcome outcome = image.run(command, Duration.ZERO);
         int code = outcome.code();
-        // A file that changes meanwhile can cause an error. The last pass decides.
-        if (code == 0 || code == FILES_VANISHED || (isLive && code == SOME_FILES_FAILED)) {
+        if (new RsyncExit(code, outcome.output()).isSuccess(isLive)) {
             return;
         }
         if (image.space().freeBytes() < NEARLY_FULL || outcome.output().contains("No space left")) {

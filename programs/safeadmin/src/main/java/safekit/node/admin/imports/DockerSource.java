@@ -214,6 +214,7 @@ record DockerSource(Home home, Path scripts, ImportSettings settings) implements
                         .map(each -> each.address().toString())
                         .toList(),
                 otherNamespaces(),
+                DockerClient.dependentUnits(),
                 NodeTools.run("pgrep", "-x", "rootlesskit").succeeded());
     }
 

@@ -114,19 +114,29 @@ final class ServerSource implements Source {
         List<String> ofSafeKit =
                 settings.isRemote()
                         ? List.of("/opt/safekit", "/var/safekit", home.var().toString())
-                        : List.of(home.safe().toString(), home.var().toString());
+                        : List.of(
+                                home.safe().toString(),
+                                home.var().toString(),
+                                settings.directory());
         var facts = ServerFacts.parse(host.run("survey", List.of("facts", ofSafeKit.getFirst())));
 
-        var resolve = new ArrayList<>(List.of("resolve"));
-        resolve.addAll(ServerFiles.unwanted(facts, settings, ofSafeKit));
-        var files =
-                ServerFiles.of(facts, ServerFacts.parse(host.run("survey", resolve)).all("path"));
-
+        List<String> forbidden = resolve(host, ServerFiles.forbidden(facts, ofSafeKit));
+        var unwanted = new ArrayList<>(forbidden);
+        unwanted.addAll(ServerFiles.aliases(facts, forbidden));
+        unwanted.addAll(resolve(host, ServerFiles.chosen(settings)));
+        var files = ServerFiles.of(facts, unwanted);
         var volumes = new ArrayList<>(List.of("volumes", measures ? "sizes" : "names"));
         volumes.add(CopyList.text(files.excluded().stream().map(CopyList::asPattern).toList()));
         volumes.addAll(files.local());
         String measured = host.run("survey", volumes, MEASURE_TIMEOUT, () -> false);
         return new ServerSurvey(facts, files, ServerFacts.parse(measured));
+    }
+
+    private static List<String> resolve(SourceHost host, List<String> paths)
+            throws IOException, CommandFailed {
+        var words = new ArrayList<>(List.of("resolve"));
+        words.addAll(paths);
+        return paths.isEmpty() ? paths : ServerFacts.parse(host.run("survey", words)).all("path");
     }
 
     @Override
