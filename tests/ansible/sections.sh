@@ -107,7 +107,7 @@ test_files() {
     local host files=(-e @tests/ansible/files.yml)
     step "a mirror from own files keeps the data of its source, and a farm starts"
     for host in node2 node3; do on $host sh -c "mkdir /srv/own && echo $host >/srv/own/starts"; done
-    converges "$modules" "${files[@]}"
+    converges "Give the nodes of mirrors and farms full access,$modules" "${files[@]}"
     expect '^node3 first $' on node2 cat /srv/own/starts
     expect nginx outside curl --noproxy '*' -sS -m 10 -I http://10.1.0.140
     step "a script changes without a restart, and an address only with permission"

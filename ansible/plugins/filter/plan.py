@@ -30,7 +30,9 @@ def plan(nodes: List[Node], modules: List[Definition], allow_restart: bool) -> D
 
     # A reinstalled node joins the remaining members, wherever it is in the inventory.
     members = [node for node in nodes if node["member"]]
-    coordinator = (members or nodes)[0]
+    # A restricted node cannot change the cluster, and only a node without a mirror or a farm becomes one.
+    busy = {host for module in modules if module.get("mode") != "light" for host in hosts_of(module, nodes)}
+    coordinator = min(members or nodes, key=lambda node: (node.get("restricted", False), node["host"] not in busy))
     return {
         "errors": [],
         "new_cluster": not members,

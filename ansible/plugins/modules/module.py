@@ -6,9 +6,6 @@ short_description: Create or change a SafeKit module on all its nodes
 description: Internal to the role safekit.cluster.safekit.
 """
 
-import base64
-from xml.etree import ElementTree
-
 from ..module_utils import from_files, from_template
 from ..module_utils.command import FLAG, MAPPING, REQUIRED, SECRET, TEXT, TEXTS, Failure, SafeKit, Values, run_module
 from ..module_utils.permission import require_no_edits, require_restart
@@ -41,7 +38,6 @@ def set_module(safekit: SafeKit, params: Values) -> None:
     is_new = not layout
     if is_new:
         require_restart(may_start, f"{name} is new.")
-        trust_nodes(safekit, module)
         origin.create(safekit, module)
         safekit.report(f"{name}: create it on {', '.join(module['nodes'])}")
         if safekit.check_mode:
@@ -93,18 +89,6 @@ def layout_of(safekit: SafeKit, name: str) -> Values:
     return next((each for each in modules if each["module"] == name), {})
 
 
-def trust_nodes(safekit: SafeKit, module: Values) -> None:
-    """An arbiter or a replica needs the cluster key once it gets a mirror or a farm of its own."""
-    if module["mode"] == "light" or safekit.check_mode:
-        return
-    cluster = ElementTree.fromstring(base64.b64decode(safekit.query("cluster", "file", "read")["content"]))
-    restricted = {each.get("name") for each in cluster.iter("node") if each.get("access") == "restricted"}
-    for node in module["nodes"]:
-        if node in restricted:
-            safekit.run("cluster", "trust", node)
-            safekit.report(f"{module['name']}: give {node} full access")
-
-
 def copy_to_new_nodes(safekit: SafeKit, module: Values, layout: Values) -> None:
     name, nodes = module["name"], module["nodes"]
     if module["mode"] == "mirror" and not set(nodes) <= set(layout["nodes"]):
@@ -116,7 +100,6 @@ def copy_to_new_nodes(safekit: SafeKit, module: Values, layout: Values) -> None:
     missing = sorted(set(nodes) - {each["node"] for each in copies})
     if missing:
         require_no_edits(safekit, name)
-        trust_nodes(safekit, module)
         safekit.run("-H", ",".join(nodes), "-E", name, "--force")
         safekit.report(f"{name}: copy its configuration to {', '.join(missing)}")
 

@@ -6,6 +6,7 @@ short_description: Report a host's cluster and modules
 description: Internal to the role safekit.cluster.safekit.
 """
 
+from ..module_utils.access import restricted_nodes
 from ..module_utils.command import MAPPING, REQUIRED, SafeKit, Values, run_module
 
 
@@ -22,6 +23,7 @@ def inspect(safekit: SafeKit, params: Values) -> Values:
         )
     if node["member"]:
         node["cannot_reach"] = safekit.query("cluster", "confinfo")["unreachable"]
+        node["restricted"] = node["member"] in restricted_nodes(safekit)
     return node
 
 

@@ -1,4 +1,12 @@
 ---
+- name: Give the nodes of mirrors and farms full access # noqa: run-once[task]
+  safekit.cluster.trust:
+    nodes: "{{ __safekit_module.resolved.nodes }}"
+  when: safekit_modules[__safekit_index].mode | default('mirror') != 'light'
+  delegate_to: "{{ __safekit_plan.coordinator }}"
+  run_once: true
+  any_errors_fatal: true
+
 - name: Set up the modules # noqa: run-once[task]
   safekit.cluster.module:
     definition: "{{ safekit_modules[__safekit_index] | combine(__safekit_module.resolved, recursive=true) }}"
