@@ -3,6 +3,7 @@
   <parameter name="VIRTUAL_IP"/>
   <parameter name="DIRECTORY" label="Data directory"/>
   <parameter name="CONFIGURATION" label="Configuration directory, which is replicated too" type="replicated" use="optional"/>
+  <parameter name="TABLESPACES" label="Directories of tablespaces and of a linked pg_wal, which are replicated too" type="replicated" use="advanced"/>
   <parameter name="PORT" label="TCP port" type="port"/>
   <parameter name="DATABASE" label="Database and user to create for clients" type="name" use="optional"/>
   <parameter name="PASSWORD" label="Password of that user" when="DATABASE"/>

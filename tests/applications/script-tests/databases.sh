@@ -80,6 +80,16 @@ test_postgresql_leaves_the_server_of_another_root_alone() {
     grep -q '^State:.S' /proc/$other/status
 }
 
+test_postgresql_proposes_its_tablespaces() {
+    local programs=(/usr/lib/postgresql/*/bin)
+    new_postgresql "${programs[-1]}"
+    install -d -o postgres /srv/fast /srv/large
+    ln -s /srv/fast /srv/pg/pg_tblspc/16384
+    ln -s /srv/large /srv/pg/pg_tblspc/16385
+    ln -s /etc /srv/pg/pg_tblspc/16386
+    prints 'TABLESPACES=/srv/fast,/srv/large$' ./setup discover
+}
+
 test_postgresql_recognizes_the_server_of_rhel() {
     local programs=(/usr/lib/postgresql/*/bin)
     new_postgresql "${programs[-1]}"

@@ -159,11 +159,10 @@ public final class TemplateValues {
         return all;
     }
 
-    private boolean isReplicatedAlready(TemplateParameter parameter) {
-        String path = value(parameter.name()) + "/";
-        return parameter.type() == TemplateParameter.Type.REPLICATED
-                && TypedAnswers.directories(value(TemplateParameter.DIRECTORY)).stream()
-                        .anyMatch(each -> path.startsWith(each + "/"));
+    private boolean isReplicatedAlready(String directory) {
+        String path = directory + "/";
+        return TypedAnswers.directories(value(TemplateParameter.DIRECTORY)).stream()
+                .anyMatch(each -> path.startsWith(each + "/"));
     }
 
     /**
@@ -181,14 +180,19 @@ public final class TemplateValues {
         }
         for (TemplateParameter each : parameters()) {
             String value = value(each.name());
-            if (value.isEmpty() || isReplicatedAlready(each)) {
+            if (value.isEmpty()) {
                 continue;
             }
             if (each.type() == TemplateParameter.Type.REPLICATED) {
-                xml =
-                        FilledTemplate.withReplicated(
-                                xml,
-                                macros.containsKey(each.name()) ? "%" + each.name() + "%" : value);
+                boolean isMacro = macros.containsKey(each.name());
+                for (String path :
+                        isMacro ? List.of(value) : List.of(value.split(", *(?=/)", -1))) {
+                    if (!isReplicatedAlready(path)) {
+                        xml =
+                                FilledTemplate.withReplicated(
+                                        xml, isMacro ? "%" + each.name() + "%" : path);
+                    }
+                }
             } else if (!declaration.parameters().contains(each)) {
                 xml = FilledTemplate.withVariable(xml, each.name(), value);
             }

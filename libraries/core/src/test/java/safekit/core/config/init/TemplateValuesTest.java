@@ -126,6 +126,14 @@ class TemplateValuesTest {
     }
 
     @Test
+    void each_tablespace_is_replicated() throws IOException {
+        TemplateValues values =
+                values("postgresql", "TABLESPACES=/srv/fast,/srv/very large", "DIRECTORY=/srv/pg");
+        assertThat(values.fill(userconfig("postgresql")))
+                .contains("dir=\"/srv/fast\"", "dir=\"/srv/very large\"");
+    }
+
+    @Test
     void a_macro_is_set_however_it_is_written() {
         String comment = "<!-- <macro name=\"A\" value=\"0\"/> -->";
         assertThat(FilledTemplate.with(comment + "<macro value='1'\r\n name = 'A' />", "A", "2"))
