@@ -2,10 +2,12 @@ package safekit.replication;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import safekit.core.ha.generation.GenerationComparison;
@@ -48,7 +50,15 @@ class LockedFilesTest {
                     assertThat(flags(there.resolve(name))).as(name).contains("i");
                 }
                 assertThat(flags(there.resolve("log"))).contains("a");
+
+                Files.writeString(here.resolve("log"), ", and more", StandardOpenOption.APPEND);
+                assertThatThrownBy(() -> Files.writeString(here.resolve("log"), "other"))
+                        .hasMessageContaining("not permitted");
+                pair.quiesce();
                 Trees.equal(pair, "with the flags");
+                pair.part();
+                assertThat(there.resolve("log")).hasContent("on both, and more");
+                assertThat(flags(there.resolve("log"))).contains("a");
             } finally {
                 pair.primary.unmount();
                 chattr("chattr", "-R", "-ia", "" + here, "" + there);

@@ -10,7 +10,7 @@ public final class FileFlags {
     private static final long SET = 0x40086602L;
     private static final int IMMUTABLE = 0x10;
     private static final int APPEND_ONLY = 0x20;
-    static final int FORBIDDING = IMMUTABLE | APPEND_ONLY;
+    public static final int FORBIDDING = IMMUTABLE | APPEND_ONLY;
 
     private FileFlags() {}
 
@@ -30,16 +30,14 @@ public final class FileFlags {
         return forbidding != 0 && Files.control(descriptor, SET, room) == 0 ? forbidding : 0;
     }
 
-    /**
-     * Adds some of the two flags, such as those that {@link #lift} removed: 0 or the negated errno.
-     */
+    /** Adds flags, such as those that {@link #lift} removed: 0 or the negated errno. */
     public static int restore(int descriptor, int lifted) {
         long room = Scratch.mine().structure();
         int known = Files.control(descriptor, GET, room);
         if (known < 0) {
             return known;
         }
-        Memory.putInt(room, Memory.intAt(room) | (lifted & FORBIDDING));
+        Memory.putInt(room, Memory.intAt(room) | lifted);
         return Files.control(descriptor, SET, room);
     }
 

@@ -46,6 +46,11 @@ record FileRequests(MountState served) {
         int openFlags = x.request.intAt(4);
         InodeId file = served.file(x.request.node());
         int descriptor = served.openFiles.limited(served.tree.open(file, lowerFlags(flags)));
+        if (descriptor == -Errno.EPERM
+                && (flags & OpenFlags.APPEND) != 0
+                && !served.options.writeback()) {
+            descriptor = openAppendOnly(file, flags);
+        }
         if (descriptor < 0) {
             return descriptor;
         }
@@ -56,6 +61,17 @@ record FileRequests(MountState served) {
         }
         int kills = openFlags & OPEN_KILLS_PRIVILEGES;
         return truncate(x, file, descriptor, kills, () -> AnswerBuffer.OPEN_BYTES);
+    }
+
+    /** A file with {@code chattr +a} can be opened for writing only in this way. */
+    private int openAppendOnly(InodeId file, int flags) {
+        int descriptor =
+                served.openFiles.limited(
+                        served.tree.open(file, lowerFlags(flags) | OpenFlags.APPEND));
+        if (descriptor >= 0) {
+            served.openFiles.setAppendOnly(descriptor);
+        }
+        return descriptor;
     }
 
     /**

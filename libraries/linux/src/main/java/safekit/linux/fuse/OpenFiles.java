@@ -3,6 +3,7 @@ package safekit.linux.fuse;
 import java.util.BitSet;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
+import safekit.linux.sys.OpenFlags;
 import safekit.linux.sys.RefusedRequest;
 
 /**
@@ -18,6 +19,7 @@ final class OpenFiles {
 
     private final long most;
     private final BitSet descriptors = new BitSet();
+    private final BitSet appendOnly = new BitSet();
     private volatile int newest = Integer.MAX_VALUE;
 
     /**
@@ -60,10 +62,24 @@ final class OpenFiles {
         return (int) handle;
     }
 
+    synchronized void setAppendOnly(int descriptor) {
+        appendOnly.set(descriptor);
+    }
+
+    /** Refuses a write at an offset to a descriptor that would append it instead. */
+    synchronized int toWrite(long handle, int flags) {
+        int descriptor = of(handle);
+        if (appendOnly.get(descriptor) && (flags & OpenFlags.APPEND) == 0) {
+            throw new RefusedRequest(Errno.EPERM, "the file is append-only");
+        }
+        return descriptor;
+    }
+
     void close(long handle) {
         int descriptor = of(handle);
         synchronized (this) {
             descriptors.clear(descriptor);
+            appendOnly.clear(descriptor);
         }
         Files.close(descriptor);
     }

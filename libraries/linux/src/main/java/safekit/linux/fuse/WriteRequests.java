@@ -49,7 +49,7 @@ final class WriteRequests {
      * harmlessly.
      */
     int write(Exchange x) {
-        int descriptor = served.openFiles.of(x.request.longAt(0));
+        int descriptor = served.openFiles.toWrite(x.request.longAt(0), x.request.intAt(32));
         int size = x.request.intAt(16);
         boolean direct = (x.request.intAt(32) & OpenFlags.DIRECT) != 0;
         InodeId file = served.file(x.request.node());

@@ -13,6 +13,7 @@ import safekit.core.replication.Moment;
 import safekit.core.replication.Operation;
 import safekit.replication.tree.ForwardingFile;
 import safekit.replication.tree.ForwardingTree;
+import safekit.replication.tree.LockFlags;
 import safekit.replication.tree.TreeAccess;
 
 /** A tree that notifies a listener of what is about to be overwritten. Used by one thread. */
@@ -99,7 +100,9 @@ public final class ObservedTree extends ForwardingTree {
 
     @Override
     public void setExtended(FileId file, Bytes name, Bytes value, int flags) throws IOException {
-        listener.beforeReplaceExtended(below.stat(file));
+        if (!name.equals(LockFlags.ATTRIBUTE)) { // Which replaces nothing.
+            listener.beforeReplaceExtended(below.stat(file));
+        }
         below.setExtended(file, name, value, flags);
     }
 

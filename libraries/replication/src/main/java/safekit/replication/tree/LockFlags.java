@@ -14,7 +14,7 @@ import safekit.linux.sys.Files;
  * removes one, because the primary may have got its copy from a release that sent none.
  */
 public final class LockFlags {
-    static final Bytes ATTRIBUTE =
+    public static final Bytes ATTRIBUTE =
             Bytes.copyOf((LowerFile.OWN_ATTRIBUTES + "locks").getBytes(StandardCharsets.US_ASCII));
 
     private LockFlags() {}
@@ -33,7 +33,9 @@ public final class LockFlags {
         int descriptor = (int) HandleTree.checkCall(opened, what);
         try {
             for (byte flags : value.toArray()) {
-                long _ = HandleTree.checkCall(FileFlags.restore(descriptor, flags), what);
+                long _ =
+                        HandleTree.checkCall(
+                                FileFlags.restore(descriptor, flags & FileFlags.FORBIDDING), what);
             }
         } finally {
             Files.close(descriptor);

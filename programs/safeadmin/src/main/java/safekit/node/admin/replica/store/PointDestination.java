@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import safekit.core.replication.replica.RecoveryPoint;
 import safekit.core.replication.replica.ReplicaLog;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
+import safekit.linux.process.Program;
 import safekit.node.admin.platform.module.OptionalFiles;
 import safekit.node.admin.platform.operation.Json;
 import safekit.replication.ReplicatedDirectories;
@@ -87,6 +89,10 @@ public final class PointDestination implements Destination {
         for (Path entry : OptionalFiles.list(parent, "*")) {
             if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
                     || directories.stream().noneMatch(each -> each.startsWith(entry))) {
+                // It reports links and special files, which have no flags.
+                var _ =
+                        Program.of("chattr", "-R", "-f", "-ia", entry.toString())
+                                .run(Duration.ofHours(1));
                 FileTree.delete(entry);
             } else if (!directories.contains(entry)) {
                 removeOthers(entry, directories);
