@@ -2,6 +2,7 @@ package safekit.replication.secondary;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -275,11 +276,14 @@ public final class Quarantine implements OverwriteListener {
         // An interrupted resync may have saved the file, and changed it since.
         if (of.node.regular() && !to.manifest().isFinished(number)) {
             long size = Objects.requireNonNull(to.manifest().kept().get(number)).size();
-            try (TreeAccess.OpenFile open = tree.open(file, false)) {
-                for (long at = open.data(0); at < Math.min(size, of.node.size()); ) {
-                    saveExtent(of, at / extentSize);
-                    at = open.data((at / extentSize + 1) * extentSize);
+            List<Long> offsets = unsavedData(of);
+            if (to.hasRoomFor(offsets.stream().mapToLong(each -> lengthAt(of, each)).sum())) {
+                for (long offset : offsets) {
+                    saveExtent(of, number, offset);
                 }
+            } else {
+                giveUp(of); // A part of it would take the room of other files.
+                to.append(List.of(new ManifestLine.Lost(number, 0, size)));
             }
             if (!to.manifest().isFinished(number)) {
                 to.append(List.of(new ManifestLine.Zone(number, size, 0, to.contentPosition())));
@@ -305,14 +309,40 @@ public final class Quarantine implements OverwriteListener {
     /** A file as it is now, and its path. */
     private record Version(TreeAccess.Node node, Path path) {}
 
-    private void saveExtent(Version of, long extent) throws IOException {
+    /** The offsets of the extents that have data, unless an interrupted resync has saved them. */
+    private List<Long> unsavedData(Version of) throws IOException {
         FileId file = of.node.id();
-        long offset = extent * extentSize;
-        int length = (int) Math.min(extentSize, of.node.size() - offset);
-        int number = number(of);
-        if (kept.contains(file.number(), file.generation(), extent)) {
-            return; // An interrupted resync has begun this quarantine, and kept it.
+        var offsets = new ArrayList<Long>();
+        try (TreeAccess.OpenFile open = tree.open(file, false)) {
+            long at = open.data(0);
+            while (at < of.node.size()) {
+                long extent = at / extentSize;
+                if (!kept.contains(file.number(), file.generation(), extent)) {
+                    offsets.add(extent * extentSize);
+                }
+                at = open.data((extent + 1) * extentSize);
+            }
         }
+        return offsets;
+    }
+
+    private int lengthAt(Version of, long offset) {
+        return (int) Math.min(extentSize, of.node.size() - offset);
+    }
+
+    private void giveUp(Version of) throws IOException {
+        if (!full) {
+            String path = ManifestNames.text(of.path);
+            requireConsent(
+                    "%s would take it beyond half of the free space in %s"
+                            .formatted(path, request.all().directory()));
+            full = true;
+            log(Message.QUARANTINE_FULL.line(open().id(), open().size(), path));
+        }
+    }
+
+    private void saveExtent(Version of, int number, long offset) throws IOException {
+        int length = lengthAt(of, offset);
         QuarantineWriter to = open();
         ByteBuffer bytes = content(of, number, offset, length);
         if (bytes == null) {
@@ -322,26 +352,12 @@ public final class Quarantine implements OverwriteListener {
                     bytes,
                     List.of(new ManifestLine.Zone(number, offset, length, to.contentPosition())));
         }
-        kept.add(file.number(), file.generation(), extent);
     }
 
-    /**
-     * Reads a part of a file. Returns null when it is given up for lack of room or cannot be read,
-     * and says so in the log.
-     */
+    /** Reads a part of a file. Returns null when it cannot be read, and says so in the log. */
     private @Nullable ByteBuffer content(Version of, int number, long offset, int length)
             throws IOException {
         QuarantineWriter to = open();
-        if (!to.hasRoomFor(length)) {
-            if (!full) {
-                requireConsent(
-                        "%s would take it beyond half of the free space in %s"
-                                .formatted(ManifestNames.text(of.path), request.all().directory()));
-                full = true;
-                log(Message.QUARANTINE_FULL.line(to.id(), to.size(), ManifestNames.text(of.path)));
-            }
-            return null;
-        }
         ByteBuffer bytes = ByteBuffer.allocate(length);
         try {
             tree.read(of.node.id(), offset, bytes);
