@@ -76,13 +76,14 @@ final class PublicPort implements AutoCloseable {
             ModuleConfig config = modules.readable(name);
             demand = demand.and(config == null ? PortDemand.NODES : PortDemand.of(config));
         }
-        // A module that this node lacks may have a checker for one that it has.
+        // Any other module may have a checker for one of this node, or be about to try a new one.
         boolean mayBeAsked =
                 !configured.isEmpty()
                         && nodes.cluster().current() != null
-                        && nodes.tables().stream()
-                                .flatMap(table -> table.modules().stream())
-                                .anyMatch(each -> !configured.contains(each.name()));
+                        && (configured.size() > 1
+                                || nodes.tables().stream()
+                                        .flatMap(table -> table.modules().stream())
+                                        .anyMatch(each -> !configured.contains(each.name())));
         return mayBeAsked ? demand.and(PortDemand.NODES) : demand;
     }
 
