@@ -142,6 +142,7 @@ blog_init() {
     open_console
     logged browser.log outside env PASSWORD="$password" packaging/npm-run stack
     paired blog
+    declare_local blog
     logged drill.log drill_of blog
 }
 # An upload has a row in the database and a file.

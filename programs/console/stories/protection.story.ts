@@ -128,7 +128,7 @@ test('an arbiter is added on the card or in the wizard, and removed in the menu'
     await confirm(page, 'Remove the arbiter');
     await expect(card(page).getByRole('button', { name: use })).toBeVisible();
   }
-  await openConsole(page, node3);
+  await openConsole(page, node1);
   await protectionIs(page, use);
   await review(page, 'arbiter-offer');
   await card(page).getByRole('button', { name: use }).click();

@@ -368,7 +368,7 @@ class DraftsTest {
                 .anySatisfy(each -> {
                     assertThat(each.name()).isEqualTo("async");
                     assertThat(each.values()).containsExactlyInAnyOrder("second", "none");
-                    assertThat(each.defaultValue()).isEqualTo("second");
+                    assertThat(each.defaultValue()).isEqualTo("none");
                     assertThat(each.live()).isTrue();
                 });
     }

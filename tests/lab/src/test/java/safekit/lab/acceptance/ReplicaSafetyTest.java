@@ -146,7 +146,7 @@ class ReplicaSafetyTest extends WithReplica {
         assertThat(restored("--at " + time)).isEqualTo("promoted");
         sh(replica, "safekit/safekit backup restore -m notes --to old");
         assertThat(sh(replica, "cat old$PWD/replicated/file; ls old/safekit-configuration"))
-                .isEqualTo("promotedcluster.xml\nnotes.safe\n");
+                .isEqualTo("promotedcluster.xml\nnotes.safe\nowners\n");
 
         sh(replica, "fallocate -l 760M var-replicas/notes/filler");
         awaitProblem(node1, "REPLICA_STORE_FULL");

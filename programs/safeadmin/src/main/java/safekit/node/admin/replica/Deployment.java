@@ -17,6 +17,7 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.health.IdCorrections;
 import safekit.core.diagnostics.status.Condition;
+import safekit.core.replication.coverage.SyncedFile;
 import safekit.core.replication.replica.ReplicaPlan;
 import safekit.node.admin.files.FileTransfer;
 import safekit.node.admin.health.IdComparison;
@@ -62,7 +63,9 @@ record Deployment(Site site) {
                 FileTransfer.asEntries(
                         site.files().pathsOf(running.name()).stream()
                                 .filter(each ->
-                                        Files.exists(Path.of(each), LinkOption.NOFOLLOW_LINKS))
+                                        each.startsWith(SyncedFile.LOGIN)
+                                                || Files.exists(
+                                                        Path.of(each), LinkOption.NOFOLLOW_LINKS))
                                 .toList()));
         for (String server : servers) {
             site.replicas().exchange(server); // From now on, the module cannot start there.
