@@ -45,7 +45,6 @@ class LockedFilesTest {
                 chattr("chattr", "+a", "" + here.resolve("log"));
                 pair.alone();
                 pair.copy(GenerationComparison.Copy.EVERYTHING);
-                pair.quiesce();
                 for (String name : immutable) {
                     assertThat(flags(there.resolve(name))).as(name).contains("i");
                 }
@@ -56,7 +55,7 @@ class LockedFilesTest {
                         .hasMessageContaining("not permitted");
                 pair.quiesce();
                 Trees.equal(pair, "with the flags");
-                pair.part();
+                pair.loseSecondary();
                 assertThat(there.resolve("log")).hasContent("on both, and more");
                 assertThat(flags(there.resolve("log"))).contains("a");
             } finally {
