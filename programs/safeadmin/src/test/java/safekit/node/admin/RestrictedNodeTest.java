@@ -2,6 +2,7 @@ package safekit.node.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import safekit.api.CommandFailed;
 import safekit.api.Operation;
 import safekit.api.Role;
 import safekit.api.catalog.Catalog;
@@ -33,6 +35,7 @@ import safekit.node.admin.TestNode.Result;
 import safekit.node.admin.platform.module.OptionalFiles;
 import safekit.node.admin.platform.operation.Json;
 import safekit.node.admin.platform.store.EntryStore;
+import safekit.node.admin.web.account.Accounts;
 import safekit.node.local.LinkConnection;
 import safekit.node.setup.ActiveCluster;
 
@@ -258,6 +261,8 @@ class RestrictedNodeTest {
                 }
             }
         }
+        assertThatThrownBy(new Accounts(node.home, node.entries())::requireLogins)
+                .isInstanceOf(CommandFailed.class);
         assertThat(node.run("cluster genkey").code()).isOne();
         assertThat(node.run("-G", "nodes=*").err()).contains("cluster trust node1 --force");
     }

@@ -89,9 +89,13 @@ class ImageTest extends OnTwoNodes {
         pair.bothStopped();
         assertThat(sh(node1, ATTRIBUTES)).isEqualTo(before);
 
+        node1.order("rfs", "open");
+        sh(node1, "chattr +i replicated/old");
         configure("image=\"160 mb\"");
         pair.paired();
         assertThat(sh(node1, ATTRIBUTES)).isEqualTo(before);
+        assertThat(sh(node1, "lsattr -ld replicated/old; chattr -i replicated/old"))
+                .contains("Immutable");
         awaitStatus(node2, "safekit image purge");
         assertThat(node2.attempt("image", "purge").err()).contains("on the primary");
         node1.order("image", "purge");

@@ -38,6 +38,14 @@ import safekit.lab.product.PostgresScripts;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OffSiteBackupTest {
+    /** On a new server, the package may have given postgres another uid. */
+    private static final String WITH_ANOTHER_UID =
+            """
+            sed -E 's/^(postgres:x):[0-9]+/\\1:4242/' /etc/passwd >passwd && mount --bind passwd /etc/passwd
+            safekit backup restore -m notes --yes 2>&1 | grep 'setids.* user:postgres:'
+            umount /etc/passwd
+            """;
+
     private static final int ROUNDS = Integer.getInteger("backup.rounds", 3);
     private static final String SECRETS = BucketServer.CREDENTIALS + "RESTIC_PASSWORD='pass w0rd' ";
     private static final String RARELY = "0 0 29 2 *";
@@ -210,7 +218,10 @@ class OffSiteBackupTest {
                         .replace("https://s3.eu-west-3.amazonaws.com", store.endpoint())
                         .replace("eu-west-3", "us-east-1")
                         .replace("acme-ha", "safekit")
-                        .replaceAll("\\bdb\\b", "notes");
+                        .replaceAll("\\bdb\\b", "notes")
+                        .replace(
+                                "safekit backup restore",
+                                WITH_ANOTHER_UID + "safekit backup restore");
         Files.writeString(
                 pair.node1().host().path(pair.node1().host().disk().resolve("rebuild")), commands);
         pair.node1()

@@ -74,6 +74,29 @@ class ReplicaTest extends WithReplica {
     }
 
     @Test
+    void a_failback_overwrites_what_does_not_fit_only_with_discard() {
+        String quarantine = "var/modules/notes/quarantine";
+        pair.lab().cut(Cut.between("node1", "node3"));
+        pair.lab().cut(Cut.between("node2", "node3"));
+        sh(node1, "head -c 2M /dev/urandom >replicated/unsent");
+        command(replica, "promote");
+        pair.lab().heal();
+        pair.nodes().forEach(node -> node.becomes("STOP NotReady"));
+        sh(
+                node1,
+                "mkdir -p %1$s && mount -t tmpfs -o size=1m,mode=700 tmpfs %1$s"
+                        .formatted(quarantine));
+
+        assertThat(attempt(node1, "failback --to node1").exit()).isOne();
+        assertThat(sh(node1, "stat -c %s replicated/unsent")).isEqualTo("2097152\n");
+        command(node1, "failback --to node1 --discard");
+        pair.converges();
+        assertThat(sh(node1, "umount %s; ls replicated".formatted(quarantine)))
+                .doesNotContain("unsent");
+        pair.nodes().forEach(node -> node.attempt("quarantine", "purge", "all", "yes"));
+    }
+
+    @Test
     void a_node_that_has_missed_the_promotion_and_the_failback_gives_its_data_up() {
         pair.lab().cut(Cut.around("node1"));
         node1.becomes("ALONE Ready");

@@ -116,6 +116,23 @@ class RestoreTest extends WithBackups {
     }
 
     @Test
+    void an_immutable_file_is_restored_and_stays_immutable() {
+        pair.bothStopped();
+        node1.order("rfs", "open");
+        sh(node1, "chattr +i replicated/file");
+        pair.paired();
+        node1.order("backup", "restore", "--yes");
+        bothNodesHave("saved");
+        pair.bothStopped();
+        for (Node node : pair.nodes()) {
+            node.order("rfs", "open");
+            assertThat(sh(node, "lsattr -l replicated/file; chattr -i replicated/file"))
+                    .contains("Immutable");
+        }
+        pair.paired();
+    }
+
+    @Test
     void other_programs_cannot_write_what_the_restore_would_delete() {
         sh(
                 node1,

@@ -252,6 +252,17 @@ class UntrustedPathsTest {
 
     @Test
     @Order(0)
+    void a_backup_fails_if_the_account_has_moved_a_parent() {
+        String backup = "safekit/safekit backup run -m notes -- ";
+        assertThat(node2.sh(backup + "true").exit()).isZero();
+        String move = AS_ACCOUNT + "sh -c 'mv home/app home/moved && mv home/moved home/app'";
+        Outcome moved = node2.sh(backup + move);
+        assertThat(moved.exit()).isEqualTo(125);
+        assertThat(moved.err()).contains("home/app");
+    }
+
+    @Test
+    @Order(0)
     void a_new_store_cannot_be_in_a_directory_of_the_account() {
         safekit(node1, "replica remove").orThrow();
         Outcome add = safekit(node1, "replica add node3 --size 1 --store $PWD/home/store");

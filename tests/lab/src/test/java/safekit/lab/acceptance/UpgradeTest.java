@@ -39,6 +39,13 @@ class UpgradeTest extends OnTwoNodes {
         return node.safekit("upgrade", "run", "--yes");
     }
 
+    private static String async(Node node) {
+        return node.sh("grep -oP 'async=\"\\K\\w+' safekit/private/modules/notes/conf/safeconf.xml")
+                .orThrow()
+                .out()
+                .strip();
+    }
+
     private static void restarted(Node node) {
         node.endDaemon();
         node.boot();
@@ -47,7 +54,11 @@ class UpgradeTest extends OnTwoNodes {
 
     @Test
     void the_nodes_come_to_the_installed_version_under_a_client_that_writes() {
+        node1.sh("sed -i 's/ async=\"none\"//' safekit/modules/notes/conf/userconfig.xml")
+                .orThrow();
+        node1.safekit("-H", "*", "-E", "notes").orThrow();
         pair.paired();
+        assertThat(async(node1)).isEqualTo("second");
         try (var client = pair.client()) {
             client.awaitProgress(PROGRESS);
             install(node2);
@@ -75,6 +86,7 @@ class UpgradeTest extends OnTwoNodes {
 
             // The commands that it leaves to the administrator of an earlier release follow.
             assertThat(run(node1).orThrow().out()).contains("\nAll nodes run SafeKit 99.\n");
+            assertThat(pair.nodes()).extracting(UpgradeTest::async).containsOnly("none");
             client.awaitProgress(PROGRESS);
             assertThat(pair.verify(client).lost()).isEmpty();
         }
