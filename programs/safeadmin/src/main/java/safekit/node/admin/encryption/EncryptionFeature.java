@@ -79,7 +79,8 @@ public final class EncryptionFeature implements Feature {
                 context.members().hasLivePeers()
                         ? context.nodes().peerOf(module).orElse(null)
                         : null;
-        if (peer == null || !isMember(peer)) {
+        // Neither can a peer be asked in a cluster without a key.
+        if (peer == null || !isMember(peer) || context.cluster().required().key().bytes() == null) {
             return;
         }
         List<Problem> weaker;
