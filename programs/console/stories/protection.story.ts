@@ -99,7 +99,7 @@ test('with the arbiter lost for good, a node is forced and the arbiter removed',
   await node3.powerOff();
   await node1.powerOff();
   const force = 'Keep the data of node2';
-  await expect(problems(page)).toContainText('arbiter node3', { timeout: TRANSITION });
+  await expect(problems(page)).toContainText('WRITES_BLOCKED', { timeout: TRANSITION });
   const dialog = await remedy(page, force);
   await expect(dialog).toContainText('Make sure that node1 is powered off.');
   await dialog.getByLabel('Type “notes” to confirm').fill('notes');
