@@ -60,6 +60,11 @@ public final class GenerationFile implements AutoCloseable {
         return newest(file).generation();
     }
 
+    /** Whether this node has had the module's data. The file alone exists from the first config. */
+    public static boolean hasData(Path file) throws IOException {
+        return Files.exists(file) && read(file).id() != 0;
+    }
+
     private static GenerationSlots.Newest newest(Path file) throws IOException {
         byte[] both = Arrays.copyOf(Files.readAllBytes(file), 2 * GenerationSlots.SLOT);
         byte[] slot0 = Arrays.copyOfRange(both, 0, GenerationSlots.SLOT);

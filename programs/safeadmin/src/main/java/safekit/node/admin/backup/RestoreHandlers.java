@@ -3,7 +3,6 @@ package safekit.node.admin.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +28,7 @@ import safekit.node.admin.restore.RestoreFiles;
 import safekit.node.admin.restore.RestoreSource;
 import safekit.node.admin.restore.SingleFiles;
 import safekit.node.admin.restore.WorkDirectory;
+import safekit.node.store.GenerationFile;
 
 /** {@code backup restore} and {@code backup drill}. */
 record RestoreHandlers(Restore restores, BackupStore store, PromotedCopies promoted) {
@@ -84,7 +84,8 @@ record RestoreHandlers(Restore restores, BackupStore store, PromotedCopies promo
     void restore(Call call) throws IOException, CommandFailed {
         Backup backup = find(call);
         if (!call.has(BackupOperations.TARGET)
-                && Files.notExists(restores.mirrors().home(call.module()).generationSlots())) {
+                && !GenerationFile.hasData(
+                        restores.mirrors().home(call.module()).generationSlots())) {
             requireSameIds(backup);
         }
         restores.restore(backup, call);

@@ -232,8 +232,7 @@ public final class ImportFeature implements Feature {
     }
 
     private static boolean hasRun(ModuleHome module) throws IOException {
-        return Files.exists(module.generationSlots())
-                && GenerationFile.read(module.generationSlots()).id() != 0;
+        return GenerationFile.hasData(module.generationSlots());
     }
 
     private void cutOver(ModuleHome module, Call call) throws IOException, CommandFailed {

@@ -45,6 +45,7 @@ import safekit.node.home.ModuleHome;
 import safekit.node.local.CollectedReports;
 import safekit.node.local.Reporter;
 import safekit.node.setup.ActiveConfig;
+import safekit.node.store.GenerationFile;
 
 /**
  * The part of a node that has the module: it keeps the feed running, and keeps the module stopped
@@ -288,7 +289,7 @@ final class PairKeeper {
             throw new CommandFailed(Code.CONFLICT, nodes.own() + " cannot receive the data")
                     .because(unmet);
         }
-        if (Files.notExists(module.generationSlots())) { // A new server has never had the data.
+        if (!GenerationFile.hasData(module.generationSlots())) { // A new server.
             var comparison = new EncryptionComparison(context, name, ActiveConfig.read(module));
             EncryptionComparison.refuse(comparison.receivingFrom(promotion.plan().node()));
         }
