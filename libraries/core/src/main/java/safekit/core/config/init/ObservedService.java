@@ -28,7 +28,11 @@ public record ObservedService(
         /** In its command line, or as its working directory or environment file. */
         MENTIONED,
         /** Such as /var/lib/NAME. */
-        SAME_NAME
+        SAME_NAME;
+
+        boolean isOfWriting() {
+            return compareTo(READ_WRITE_PATH) <= 0;
+        }
     }
 
     /** A file or directory that the service may use. */

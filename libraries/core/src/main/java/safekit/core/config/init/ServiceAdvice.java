@@ -147,12 +147,7 @@ public final class ServiceAdvice {
                 Stream.concat(
                                 services.stream()
                                         .flatMap(each -> each.paths().stream())
-                                        .filter(each ->
-                                                each.evidence()
-                                                                .compareTo(
-                                                                        ObservedService.Evidence
-                                                                                .READ_WRITE_PATH)
-                                                        <= 0)
+                                        .filter(each -> each.evidence().isOfWriting())
                                         .map(ObservedService.UsedPath::path),
                                 templates.stream().flatMap(each -> each.values("DATA").stream()))
                         .toList();

@@ -132,7 +132,7 @@ public final class FilledTemplate {
         return editDirectories(
                 xml,
                 attributes ->
-                        directories.contains(fromTheEnd.next().directory())
+                        fromTheEnd.hasNext() && directories.contains(fromTheEnd.next().directory())
                                 ? settings
                                         + attributes
                                                 .replace(attribute(attributes, "commit"), "")

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Parameter;
 import safekit.api.Problem.Code;
@@ -28,7 +29,9 @@ final class FreezeHandlers {
     private final Mirrors mirrors;
 
     /** By module. The next backup closes what an aborted one has left. */
-    private final Map<String, MovableParents> watched = new ConcurrentHashMap<>();
+    private final Map<String, Watch> watches = new ConcurrentHashMap<>();
+
+    private record Watch(String backup, MovableParents parents) {}
 
     FreezeHandlers(Mirrors mirrors) {
         this.mirrors = mirrors;
@@ -47,15 +50,31 @@ final class FreezeHandlers {
         String refused = "the backup cannot begin";
         String _ = ask(call, refused, request.words());
         var parents = new MovableParents();
-        try (var _ = watched.put(call.module(), parents)) {
-            parents.watch(directories);
+        Watch former = watches.put(call.module(), new Watch(id(call), parents));
+        if (former != null) {
+            former.parents().close();
         }
+        parents.watch(directories);
         await(BackupRequests.State.FROZEN, call, refused);
         return new FrozenDirectories(directories);
     }
 
+    private static String id(Call call) {
+        return String.valueOf(call.get(BackupOperations.ID));
+    }
+
+    /** Null if this process has not seen the backup begin, or a later one has begun since. */
+    private @Nullable MovableParents takeWatch(Call call) {
+        Watch watch = watches.get(call.module());
+        return watch != null
+                        && watch.backup().equals(id(call))
+                        && watches.remove(call.module(), watch)
+                ? watch.parents()
+                : null;
+    }
+
     void end(Call call) throws IOException, CommandFailed {
-        try (MovableParents parents = watched.remove(call.module())) {
+        try (MovableParents parents = takeWatch(call)) {
             await(
                     BackupRequests.State.ENDED,
                     call,

@@ -87,8 +87,12 @@ public record ServiceChanges(DaemonContext context, Call call) {
             replicated.add(ReplicatedDirectory.fileStoreOf(module.name()));
         }
         List<String> unsynced =
-                ServiceAdvice.needingCommitOnWrite(
-                        config.replication(), preparation.services(), preparation.templates());
+                config.rfs() == null
+                        ? List.of()
+                        : ServiceAdvice.needingCommitOnWrite(
+                                config.replication(),
+                                preparation.services(),
+                                preparation.templates());
         return Optional.of(
                 new Change(
                         summary(learned, added, unsynced),
@@ -101,8 +105,10 @@ public record ServiceChanges(DaemonContext context, Call call) {
                                             services,
                                             helpers);
                             return withParts(
-                                    FilledTemplate.withCommitOnWrite(
-                                            listed, config.replication(), unsynced),
+                                    unsynced.isEmpty()
+                                            ? listed
+                                            : FilledTemplate.withCommitOnWrite(
+                                                    listed, config.replication(), unsynced),
                                     replicated,
                                     learned);
                         },
