@@ -86,31 +86,19 @@ public record ServiceChanges(DaemonContext context, Call call) {
         if (!preparation.files().isEmpty() && config.replication().fileStore().isEmpty()) {
             replicated.add(ReplicatedDirectory.fileStoreOf(module.name()));
         }
-        List<String> unsynced =
-                config.rfs() == null
-                        ? List.of()
-                        : ServiceAdvice.needingCommitOnWrite(
-                                config.replication(),
-                                preparation.services(),
-                                preparation.templates());
         return Optional.of(
                 new Change(
-                        summary(learned, added, unsynced),
+                        summary(learned, added, config),
                         xml -> {
                             String listed =
-                                    withLists(
-                                            user.servicesVariable().isPresent()
-                                                    ? xml
-                                                    : ConfigEdits.withServiceLists(xml),
-                                            services,
-                                            helpers);
+                                    user.servicesVariable().isPresent()
+                                            ? xml
+                                            : ConfigEdits.withServiceLists(xml);
                             return withParts(
-                                    unsynced.isEmpty()
-                                            ? listed
-                                            : FilledTemplate.withCommitOnWrite(
-                                                    listed, config.replication(), unsynced),
+                                    withLists(listed, services, helpers),
                                     replicated,
-                                    learned);
+                                    learned,
+                                    config);
                         },
                         next -> ModuleServices.managed(next.user()).equals(services),
                         !RestartSurvey.selectsServices(module, config),
@@ -136,9 +124,18 @@ public record ServiceChanges(DaemonContext context, Call call) {
     }
 
     private static String withParts(
-            String userconfig, List<String> directories, LearnedServices learned) {
+            String userconfig,
+            List<String> directories,
+            LearnedServices learned,
+            ModuleConfig config) {
         Preparation preparation = learned.preparation();
-        String xml = directories.stream().reduce(userconfig, ConfigEdits::withReplicated);
+        List<String> unsynced = unsynced(learned, config);
+        String xml =
+                unsynced.isEmpty()
+                        ? userconfig
+                        : FilledTemplate.withCommitOnWrite(
+                                userconfig, config.replication(), unsynced);
+        xml = directories.stream().reduce(xml, ConfigEdits::withReplicated);
         for (String port : learned.ports().values()) {
             xml =
                     ConfigEdits.withChecker(
@@ -148,12 +145,22 @@ public record ServiceChanges(DaemonContext context, Call call) {
                 .reduce(preparation.addTo(xml, true), ConfigEdits::withSafeCommit);
     }
 
+    /** The directories that must stop relying on syncs, because the new services write there. */
+    private static List<String> unsynced(LearnedServices learned, ModuleConfig config) {
+        Preparation preparation = learned.preparation();
+        return config.rfs() == null
+                ? List.of()
+                : ServiceAdvice.needingCommitOnWrite(
+                        config.replication(), preparation.services(), preparation.templates());
+    }
+
     private static String summary(
-            LearnedServices learned, List<String> added, List<String> unsynced) {
+            LearnedServices learned, List<String> added, ModuleConfig config) {
         var reasons = new ArrayList<>(learned.directories().reasons());
         reasons.addAll(learned.ports().reasons());
         reasons.addAll(learned.preparation().plan());
-        unsynced.forEach(each -> reasons.add(Text.phrase("init.prepare.commit", each)));
+        unsynced(learned, config)
+                .forEach(each -> reasons.add(Text.phrase("init.prepare.commit", each)));
         return "The module also runs %s.\n%s".formatted(String.join(", ", added), english(reasons));
     }
 
