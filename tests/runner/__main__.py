@@ -19,7 +19,7 @@ from .results import RESULTS, Result
 LAST_SELECTION = RESULTS / "selection"
 LAST_ROUTINE = RESULTS / "routine"
 NAMES = """A NAME is one of:
-  routine     all unit suites, a quarter of lab and stories, and an eighth of the others, in turn
+  routine     all unit suites, a fifth of lab and stories, and a tenth of the others, in turn
   a set       {sets}
   a kind      {kinds}
   an area     {areas}

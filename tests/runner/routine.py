@@ -9,8 +9,8 @@ from .history import History
 NAME = "routine"
 FIXED_SET = "routine-fixed"
 FREQUENT_SET = "routine-frequent"
-RUNS_FOR_FREQUENT = 4
-RUNS_FOR_ALL = 8
+RUNS_FOR_FREQUENT = 5
+RUNS_FOR_ALL = 10
 
 
 @dataclass(frozen=True)

@@ -46,15 +46,15 @@ class RoutineTest(unittest.TestCase):
                 self.record(suite, draw.choice(statuses))
         return runs
 
-    def test_any_eight_runs_have_every_suite_whatever_fails(self) -> None:
+    def test_any_ten_runs_have_every_suite_whatever_fails(self) -> None:
         runs = self.rotate(20, ["passed"] * 8 + ["failed", "skipped"])
-        for count, names in ((1, ["unit"]), (4, ["lab", "stories"]), (8, ["all"])):
+        for count, names in ((1, ["unit"]), (5, ["lab", "stories"]), (10, ["all"])):
             expected = topics(by_names(catalog, names))
             for end in range(count, len(runs) + 1):
                 self.assertEqual(expected - topics(*runs[end - count:end]), set())
 
     def test_the_debian_releases_alternate(self) -> None:
-        runs = self.rotate(16)
+        runs = self.rotate(20)
         self.assertEqual({*sum(runs, [])}, {*catalog.suites})
         faults = [[s.name for s in run if s.name.startswith("guests/faults")] for run in runs]
         self.assertEqual([*filter(None, faults)][:2], [["guests/faults-12"], ["guests/faults-13"]])
@@ -67,8 +67,8 @@ class RoutineTest(unittest.TestCase):
         self.assertEqual(chosen.not_passed, [failed])
         self.assertNotIn(passed, chosen.suites)
 
-    def test_the_predicted_time_on_two_cores_stays_near_two_hours(self) -> None:
+    def test_the_predicted_time_on_two_cores_stays_below_two_hours(self) -> None:
         """Without a history it counts the estimates, which are high for unit and lab suites."""
         no_runs = MemoryHistory()
-        seconds = [predict(catalog, run, 2 * SLOTS_PER_CPU, no_runs) for run in self.rotate(8)]
-        self.assertLess(statistics.mean(seconds) / 60, 145, "Remove a duplicate proof.")
+        seconds = [predict(catalog, run, 2 * SLOTS_PER_CPU, no_runs) for run in self.rotate(10)]
+        self.assertLess(statistics.mean(seconds) / 60, 120, "Remove a duplicate proof.")
