@@ -103,7 +103,7 @@ class HealthcheckTest extends OnTwoNodes {
 
     @Test
     @Order(3)
-    void a_container_that_started_first_is_reported_until_the_printed_commands_are_run() {
+    void a_container_that_started_first_is_reported_and_its_writes_are_replicated_when_it_ends() {
         pair.paired();
         pair.bothStopped();
         node1.order("rfs", "open");
@@ -127,15 +127,17 @@ class HealthcheckTest extends OnTwoNodes {
         assertThat(status(node1)).contains(problem, "not safe").doesNotContain(WELL);
         statusSays(node2, problem);
         assertThat(node1.log()).anyMatch(line -> line.contains(problem));
-        statusSays(node1, "on node2: safekit stop");
         Pattern.compile("\"node\":\"(\\w+)\",\"command\":\"([^\"]*)\"")
                 .matcher(node1.safekit("status", "-o", "json").out())
                 .results()
                 .forEach(step ->
                         paste(step.group(1).equals("node1") ? node1 : node2, step.group(2)));
+        Await.until(
+                "the write has reached the secondary",
+                PROGRESS,
+                () -> node2.sh("test -e " + node2.replicated() + "/unreplicated").exit() == 0);
         pair.converges();
         statusSays(node1, WELL);
-        node2.sh("test -e " + node2.replicated() + "/unreplicated").orThrow();
     }
 
     private static List<String> commands(Outcome check, String code) {

@@ -3,7 +3,6 @@ package safekit.core.diagnostics.health;
 import static safekit.core.diagnostics.message.CommandText.shellWord;
 import static safekit.core.diagnostics.problem.Text.phrase;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import safekit.core.diagnostics.problem.Fix;
@@ -12,12 +11,8 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
 
-/**
- * Describes a way to write to a replicated directory that bypasses replication.
- *
- * @param secondary the node that has to resync afterwards; empty when no node is SECOND
- */
-public record BypassProblem(String module, String directory, String secondary) {
+/** Describes a way to write to a replicated directory that bypasses replication. */
+public record BypassProblem(String module, String directory) {
 
     /**
      * A second mount in the host's own namespace. If it is above the path, it may be the file
@@ -84,16 +79,9 @@ public record BypassProblem(String module, String directory, String secondary) {
     }
 
     private Problem problem(Problem bypass, Fix remedy) {
-        var steps = new ArrayList<>(List.of(remedy));
-        if (!secondary.isEmpty()) {
-            String resync =
-                    "safekit stop -m %1$s && safekit waitstop -m %1$s && safekit second fullsync -m %1$s"
-                            .formatted(module);
-            steps.add(Fix.on(secondary, resync).when("when.written"));
-        }
         return bypass.in(module)
                 .with("directory", directory)
                 .with(Impact.NOT_REPLICATED)
-                .fixedBy(steps);
+                .fixedBy(remedy);
     }
 }

@@ -8,7 +8,7 @@ import safekit.core.diagnostics.problem.Fix;
 /** The advice for a second mount of a replicated directory. */
 class BypassProblemTest {
     private static Fix advice(String path, String mountPoint) {
-        var problem = new BypassProblem("db", "/var/lib/db", "");
+        var problem = new BypassProblem("db", "/var/lib/db");
         return problem.secondMount(path, mountPoint).remedies().getFirst();
     }
 

@@ -44,6 +44,7 @@ public final class BypassMonitor implements ProblemBoard.Source {
 
     private final DaemonContext context;
     private final ModuleProbe probe;
+    private final BypassRepair repair;
     private @Nullable MountTable lastMounts;
     private Deadline nextSearch = Deadline.after(Duration.ZERO);
     private List<Problem> open = List.of();
@@ -51,6 +52,7 @@ public final class BypassMonitor implements ProblemBoard.Source {
     public BypassMonitor(DaemonContext context, ModuleProbe probe) {
         this.context = context;
         this.probe = probe;
+        repair = new BypassRepair(context);
     }
 
     @Override
@@ -64,9 +66,13 @@ public final class BypassMonitor implements ProblemBoard.Source {
         var found = new ArrayList<Problem>();
         for (String module : context.modules().configured()) {
             ModuleConfig config = context.modules().readable(module);
-            if (config != null) {
-                found.addAll(search(module, config, applied.ownNode(), mounts));
+            List<Problem> own = config == null ? List.of() : search(module, config, mounts);
+            if (own.isEmpty()) {
+                repair.beginIfDue(module, secondary(module, applied.ownNode()));
+            } else {
+                repair.remember(module);
             }
+            found.addAll(own);
         }
         List<String> known = open.stream().map(Problem::id).toList();
         found.stream()
@@ -81,7 +87,7 @@ public final class BypassMonitor implements ProblemBoard.Source {
         return found;
     }
 
-    private List<Problem> search(String module, ModuleConfig config, String self, MountTable mounts)
+    private List<Problem> search(String module, ModuleConfig config, MountTable mounts)
             throws IOException {
         var found = new ArrayList<Problem>();
         for (ReplicatedDirectory replicated : config.directories()) {
@@ -90,8 +96,7 @@ public final class BypassMonitor implements ProblemBoard.Source {
                 if (isReplicaStore(module, directory, bypass)) {
                     continue;
                 }
-                var problem = new BypassProblem(module, directory, secondary(module, self));
-                found.add(describe(problem, bypass, mounts));
+                found.add(describe(new BypassProblem(module, directory), bypass, mounts));
             }
         }
         return found;
