@@ -93,10 +93,13 @@ public final class ServiceOperations {
                             "make this file equal on both nodes")
                     .add();
 
+    /** Whether a digest includes the file's mode, owner and group. */
+    public static final Parameter<Boolean> WITH_ACCESS = Parameter.flag("access");
+
     public static final Operation<FileDigests> DIGESTS =
             SUBJECT.peerQuery("files digest", Role.ADMIN, FileDigests.class)
                     .summary("compute the digests of files, and look up packages")
-                    .with(FILES)
+                    .with(FILES, WITH_ACCESS)
                     .add();
 
     public static final Operation<Done> RECEIVE_FILES =

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Gatherers;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.ServiceOperations;
@@ -32,7 +34,7 @@ public record StandbyFiles(DaemonContext context) {
     public void register(Handlers handlers) {
         handlers.add(
                 ServiceOperations.DIGESTS,
-                call -> new FileDigests(digests(call.get(ServiceOperations.FILES))));
+                call -> new FileDigests(digests(call.get(ServiceOperations.FILES), call.has(ServiceOperations.WITH_ACCESS))));
     }
 
     /** SafeKit's own directories, and those that any module replicates. */
@@ -54,7 +56,7 @@ public record StandbyFiles(DaemonContext context) {
     }
 
     /**
-     * Those of this node's files that the peer lacks or has in another version, and likewise the
+     * Those of this node's files that the peer lacks, or has with another content, owner or mode, and likewise the
      * packages that it lacks. A path that ends with a slash only has to be a directory.
      */
     public List<String> differing(String peer, List<String> items)
@@ -62,11 +64,17 @@ public record StandbyFiles(DaemonContext context) {
         var found = new ArrayList<String>();
         for (List<String> part :
                 items.stream().gather(Gatherers.windowFixed(FILES_PER_REQUEST)).toList()) {
-            List<String> own = digests(part);
-            var request = ServiceOperations.DIGESTS.arguments().with(ServiceOperations.FILES, part);
+            List<String> own = digests(part, true);
+            var request =
+                    ServiceOperations.DIGESTS
+                            .arguments()
+                            .with(ServiceOperations.FILES, part)
+                            .with(ServiceOperations.WITH_ACCESS, true);
             List<String> theirs = context.client().ask(peer, request, TIMEOUT).digests();
             for (int at = 0; at < part.size(); at++) {
-                if (!own.get(at).equals(ABSENT) && !own.get(at).equals(theirs.get(at))) {
+                // Protocol level 1 answers with the first line only.
+                if (!own.get(at).equals(ABSENT)
+                        && !(own.get(at) + "\n").startsWith(theirs.get(at) + "\n")) {
                     found.add(part.get(at));
                 }
             }
@@ -83,7 +91,7 @@ public record StandbyFiles(DaemonContext context) {
         }
     }
 
-    private static List<String> digests(List<String> items) throws IOException {
+    private static List<String> digests(List<String> items, boolean withAccess) throws IOException {
         var digests = new ArrayList<String>();
         for (String item : items) {
             if (!item.startsWith("/")) {
@@ -91,13 +99,13 @@ public record StandbyFiles(DaemonContext context) {
             } else if (item.endsWith("/")) {
                 digests.add(Files.isDirectory(Path.of(item)) ? "directory" : ABSENT);
             } else {
-                digests.add(digest(Path.of(item)));
+                digests.add(digest(Path.of(item), withAccess));
             }
         }
         return digests;
     }
 
-    private static String digest(Path named) throws IOException {
+    private static String digest(Path named, boolean withAccess) throws IOException {
         try {
             if (named.getNameCount() == 0) {
                 return ABSENT;
@@ -110,10 +118,17 @@ public record StandbyFiles(DaemonContext context) {
             if (!parent.isTrusted() || !Files.isRegularFile(file)) {
                 return ABSENT;
             }
-            return Files.size(file) + " " + checksum(file);
+            return Files.size(file) + " " + checksum(file) + (withAccess ? "\n" + access(file) : "");
         } catch (FileSystemException | PinnedPath.UntrustedLink replaced) {
             return ABSENT;
         }
+    }
+
+    /** With names, because an account can have another id on the peer. */
+    private static String access(Path file) throws IOException {
+        Map<String, Object> found =
+                Files.readAttributes(file, "unix:mode,owner,group", LinkOption.NOFOLLOW_LINKS);
+        return "%s %s %s".formatted(found.get("mode"), found.get("owner"), found.get("group"));
     }
 
     /** Of a link's target, or of the beginning of a file. */
