@@ -71,6 +71,19 @@ class ReplicaOutcomeTest extends WithReplica {
     }
 
     @Test
+    void a_failback_of_encrypted_data_to_a_new_unencrypted_server_is_refused() {
+        command(replica, "promote --planned");
+        HealthcheckTest.encrypt(replica);
+        sh(node1, "mv var/modules/notes/generation /run/generation");
+        Outcome refused = attempt(node1, "failback --to node1");
+        sh(node1, "mv /run/generation var/modules/notes/generation");
+        sh(replica, "umount /sys/dev/block/$(mountpoint -d .)");
+        assertThat(refused.exit()).as(refused.toString()).isOne();
+        assertThat(refused.err()).contains("safekit module allow-unencrypted node1 -m notes");
+        command(node1, "failback --to node1");
+    }
+
+    @Test
     void an_unencrypted_store_for_encrypted_data_needs_consent() {
         command(node1, "remove --delete");
         pair.nodes().forEach(HealthcheckTest::encrypt);
