@@ -188,6 +188,10 @@ mail_changes() {
     step "a new password reaches the secondary"
     on node1 chpasswd <<<reader:secret # With a new salt.
     await on node2 grep -qxF "$(on node1 getent shadow reader)" /etc/shadow
+    step "a later user's password and mail directory reach the secondary"
+    on node1 sh -ec 'useradd -m later; echo later:secret | chpasswd; runuser -u later -- sh -c "mkdir ~/mail && echo kept >~/mail/drafts"'
+    await 300 on node2 grep -qx kept /home/later/mail/drafts
+    await on node2 grep -qxF "$(on node1 getent shadow later)" /etc/shadow
     step "the secondary's local mail is delivered"
     on node2 runuser -u reader -- sh -c '{ printf "Subject: 2\n\n"; seq 100000; } | timeout 20 /usr/sbin/sendmail -FCron -i -oem info'
     echo 2 >>"$work/mail.acknowledged"

@@ -23,6 +23,7 @@ import safekit.core.config.module.replication.Rfs;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.replication.coverage.NodePaths;
 import safekit.core.replication.coverage.SyncedFile.Standing;
+import safekit.linux.concurrent.PeriodicTask;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.node.admin.coverage.StandbyFiles;
@@ -60,6 +61,9 @@ public final class FilesFeature implements Feature {
     public void start() {
         board.addSource("the synced files", this::syncAll);
         board.addSource("the node's own directories", this::replicatedNodePaths);
+        var users = new LaterUsers(context, this);
+        new PeriodicTask("protect new users", LaterUsers.INTERVAL, users::protectAll)
+                .startAfter(LaterUsers.INTERVAL);
     }
 
     private List<Problem> replicatedNodePaths() throws IOException {
@@ -250,7 +254,7 @@ public final class FilesFeature implements Feature {
     /**
      * Returns the peer.
      *
-     * @param all also those that seem equal, because the comparison ignores owners and reads little
+     * @param all also those that seem equal, because the comparison ignores ACLs and reads little
      */
     private String copyToPeer(ModuleHome module, List<String> files, boolean all, Call call)
             throws IOException, CommandFailed {

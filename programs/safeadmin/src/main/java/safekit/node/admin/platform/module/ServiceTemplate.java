@@ -27,8 +27,17 @@ public record ServiceTemplate(Home home, String name, String service) {
      * account's link leads to one that is not its own.
      */
     public ServiceDescription describe() throws IOException {
+        return description("describe");
+    }
+
+    /** The part of the description that changes when the service gets a user, if there is one. */
+    public Optional<ServiceDescription> describeUsers() throws IOException {
+        return has("users") ? Optional.of(description("users")) : Optional.empty();
+    }
+
+    private ServiceDescription description(String action) throws IOException {
         var lines = new ArrayList<String>();
-        for (String line : run(script("describe"))) {
+        for (String line : run(script(action))) {
             String[] pair = line.split("=", 2);
             if (line.matches("(DATA|CONFIGURATION)=.*")) {
                 lines.addAll(directory(pair[0], pair[1]));
@@ -59,7 +68,11 @@ public record ServiceTemplate(Home home, String name, String service) {
     }
 
     public boolean hasProbe() {
-        return Files.exists(home.safe().resolve("private/services/" + name + "/bin/drill_probe"));
+        return has("drill_probe");
+    }
+
+    private boolean has(String script) {
+        return Files.exists(home.safe().resolve("private/services/" + name + "/bin/" + script));
     }
 
     /** Call this where the service is known to work. */
