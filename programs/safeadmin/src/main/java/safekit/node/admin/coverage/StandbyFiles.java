@@ -34,7 +34,11 @@ public record StandbyFiles(DaemonContext context) {
     public void register(Handlers handlers) {
         handlers.add(
                 ServiceOperations.DIGESTS,
-                call -> new FileDigests(digests(call.get(ServiceOperations.FILES), call.has(ServiceOperations.WITH_ACCESS))));
+                call ->
+                        new FileDigests(
+                                digests(
+                                        call.get(ServiceOperations.FILES),
+                                        call.has(ServiceOperations.WITH_ACCESS))));
     }
 
     /** SafeKit's own directories, and those that any module replicates. */
@@ -56,8 +60,9 @@ public record StandbyFiles(DaemonContext context) {
     }
 
     /**
-     * Those of this node's files that the peer lacks, or has with another content, owner or mode, and likewise the
-     * packages that it lacks. A path that ends with a slash only has to be a directory.
+     * Those of this node's files that the peer lacks, or has with another content, owner or mode,
+     * and likewise the packages that it lacks. A path that ends with a slash only has to be a
+     * directory.
      */
     public List<String> differing(String peer, List<String> items)
             throws IOException, CommandFailed {
@@ -118,7 +123,10 @@ public record StandbyFiles(DaemonContext context) {
             if (!parent.isTrusted() || !Files.isRegularFile(file)) {
                 return ABSENT;
             }
-            return Files.size(file) + " " + checksum(file) + (withAccess ? "\n" + access(file) : "");
+            return Files.size(file)
+                    + " "
+                    + checksum(file)
+                    + (withAccess ? "\n" + access(file) : "");
         } catch (FileSystemException | PinnedPath.UntrustedLink replaced) {
             return ABSENT;
         }
