@@ -5303,7 +5303,7 @@ paths:
                   description: 'What protects a mirror without an arbiter: gateway (the default), one or three IP addresses on its segment, or none to accept the risk of split brain'
                 ip:
                   type: string
-                  description: The virtual IP address, which must be unused; ADDRESS%INTERFACE if it is outside the subnets of the nodes
+                  description: The virtual IP address, which must be unused unless server.safe keeps it; ADDRESS%INTERFACE if it is outside the subnets of the nodes
                 directory:
                   type: array
                   items:
@@ -5566,7 +5566,7 @@ paths:
           type: string
       - name: ip
         in: query
-        description: The virtual IP address, which must be unused; ADDRESS%INTERFACE if it is outside the subnets of the nodes
+        description: The virtual IP address, which must be unused unless server.safe keeps it; ADDRESS%INTERFACE if it is outside the subnets of the nodes
         schema:
           type: string
       - name: directory
@@ -5709,7 +5709,7 @@ paths:
                   description: 'What protects a mirror without an arbiter: gateway (the default), one or three IP addresses on its segment, or none to accept the risk of split brain'
                 ip:
                   type: string
-                  description: The virtual IP address, which must be unused; ADDRESS%INTERFACE if it is outside the subnets of the nodes
+                  description: The virtual IP address, which must be unused unless server.safe keeps it; ADDRESS%INTERFACE if it is outside the subnets of the nodes
                 directory:
                   type: array
                   items:
@@ -11502,6 +11502,12 @@ components:
         omitted:
           type: integer
           format: int32
+        lost:
+          type: array
+          items:
+            $ref: '#/components/schemas/ApplicationReportLostPort'
+        usage:
+          $ref: '#/components/schemas/ApplicationReportUsage'
       required:
       - system
       - units
@@ -11509,6 +11515,7 @@ components:
       - containers
       - unreplicated
       - omitted
+      - lost
     ApplicationReportClosedPort:
       type: object
       properties:
@@ -11539,6 +11546,16 @@ components:
       - health
       - image
       - project
+    ApplicationReportLostPort:
+      type: object
+      properties:
+        port:
+          type: string
+        unit:
+          type: string
+      required:
+      - port
+      - unit
     ApplicationReportUnit:
       type: object
       properties:
@@ -11565,6 +11582,26 @@ components:
       - path
       - container
       - replicable
+    ApplicationReportUsage:
+      type: object
+      properties:
+        memoryBytes:
+          type: integer
+          format: int64
+        memoryLimitBytes:
+          type: integer
+          format: int64
+        milliCpus:
+          type: integer
+          format: int64
+        milliCpuLimit:
+          type: integer
+          format: int64
+      required:
+      - memoryBytes
+      - memoryLimitBytes
+      - milliCpus
+      - milliCpuLimit
     BackupDrill:
       type: object
       properties:

@@ -13,7 +13,7 @@ OWN_OPTIONS = {
     "PASSWORD": "initial.password",
 }
 # The templates that import a running source, with what the nodes need for that.
-IMPORT_PACKAGES = {"server.safe": ["rsync", "systemd-container"], "docker.safe": ["rsync"]}
+IMPORT_PACKAGES = {"server.safe": ["rsync", "systemd-container"], "docker.safe": ["rsync", "systemd-container"]}
 # YAML has already lost the difference between on and yes, and between 1.1 and 1.10.
 NEEDS_QUOTES = (bool, float, dict, list, type(None))
 
@@ -123,6 +123,9 @@ def definition_errors(module: Definition) -> Iterator[str]:
     for name, value in {**(nested(module, "initial", "answers") or {}), **(module.get("answers") or {})}.items():
         if name in OWN_OPTIONS:
             yield f"use {OWN_OPTIONS[name]} instead of the answer {name}."
+        elif name == "NODE_IP":
+            yield ("NODE_IP would take this host's address from the play. Give an unused virtual_ip, import the"
+                   " server with FROM, or run safekit init by hand.")
         elif isinstance(value, NEEDS_QUOTES):
             yield f"put the answer {name} in quotes, because YAML has read it as {value}."
     for name, value in (nested(module, "replica", "macros") or {}).items():

@@ -4,4 +4,5 @@
   <parameter name="DIRECTORY" label="Empty directory for the image that will hold the engine's data"/>
   <parameter name="SIZE" label="Size of that image, which can grow later" type="size"/>
   <parameter name="PORTS" label="Published TCP ports to check, separated by commas" use="optional"/>
+  <parameter name="ACCEPT" label="Differences that you accept, separated by commas, or all" use="advanced"/>
 </template>

@@ -5,6 +5,8 @@
   <macro name="DIRECTORY" value="/var/lib/safekit-engines/docker"/>
   <macro name="SIZE" value="20G"/>
   <macro name="PORTS" value=""/>
+  <!-- The differences from the original engine that are accepted. -->
+  <macro name="ACCEPT" value=""/>
   <!-- The host name of the node whose engine was imported. No other node may have containers of its own. -->
   <macro name="IMPORTED_FROM" value=""/>
   <!-- The oldest major version of Docker that a node may have. -->
@@ -33,6 +35,7 @@
       <var name="DIRECTORY" value="%DIRECTORY%"/>
       <var name="SIZE" value="%SIZE%"/>
       <var name="PORTS" value="%PORTS%"/>
+      <var name="ACCEPT" value="%ACCEPT%"/>
       <var name="IMPORTED_FROM" value="%IMPORTED_FROM%"/>
       <var name="DOCKER_VERSION" value="%DOCKER_VERSION%"/>
       <var name="DEFAULT_ROOT" value="%DEFAULT_ROOT%"/>

@@ -1,5 +1,6 @@
 package safekit.api.catalog;
 
+import java.util.List;
 import safekit.api.Common;
 import safekit.api.Done;
 import safekit.api.Operation;
@@ -8,6 +9,7 @@ import safekit.api.Operation.Subject;
 import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.Role;
+import safekit.api.init.MacAdmission;
 
 /** The steps that complete the import of a running source (docs/design/whole-servers.md). */
 public final class ImportOperations {
@@ -36,6 +38,15 @@ public final class ImportOperations {
                     .summary("start either the source or the module after an interrupted cutover")
                     .withModuleAndAuthor()
                     .is(Trait.PEER)
+                    .add();
+
+    /** Addresses of machines that answer. */
+    public static final Parameter<List<String>> TARGETS = Parameter.list("target");
+
+    public static final Operation<MacAdmission> PROBE_MAC =
+            SUBJECT.peerQuery("import probe-mac", Role.ADMIN, MacAdmission.class)
+                    .summary("test whether the switch admits a second MAC address of this node")
+                    .with(TARGETS)
                     .add();
 
     private ImportOperations() {}

@@ -58,7 +58,7 @@ public final class InitOperations {
             Parameter.text("ip")
                     .asOption("--ip", "address")
                     .described(
-                            "the virtual IP address, which must be unused; ADDRESS%INTERFACE if it is outside the subnets of the nodes");
+                            "the virtual IP address, which must be unused unless server.safe keeps it; ADDRESS%INTERFACE if it is outside the subnets of the nodes");
     public static final Parameter<List<String>> DIRECTORIES =
             Parameter.list("directory")
                     .asOption("--directory", "directory...")
@@ -211,7 +211,7 @@ public final class InitOperations {
                             "safekit init -m metrics --ip 10.1.0.127 --services influxdb --start --yes",
                             "protect a running service with the directories and ports that it uses")
                     .example(
-                            "safekit init server.safe -m crm --ip 10.1.0.128 --start",
+                            "safekit init server.safe -m crm --set NODE_IP=10.1.0.11 --start",
                             "protect this whole server; docker.safe does that for a Docker engine")
                     .add();
 

@@ -40,6 +40,7 @@ public final class ProtocolLevels {
                             ControlOperations.KEEP_YIELD,
                             ImportOperations.COMMIT,
                             ImportOperations.CUTOVER,
+                            ImportOperations.PROBE_MAC,
                             ImportOperations.RESUME,
                             InitOperations.CHECK_TEMPLATE,
                             MonitoringOperations.HEALTHCHECK_DISKS,

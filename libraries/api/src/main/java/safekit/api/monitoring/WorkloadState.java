@@ -46,7 +46,11 @@ public record WorkloadState(
     private static List<String> describe(ApplicationReport report, String node) {
         var lines = new ArrayList<String>();
         if (!report.system().isEmpty()) {
-            lines.add("The server on %s is %s.".formatted(node, report.system()));
+            lines.add(
+                    report.hasPartlyFailed()
+                            ? "The server on %s runs only in part.".formatted(node)
+                            : "The server on %s is %s.".formatted(node, report.system()));
+            lines.addAll(describe(report.usage()));
         } else if (report.containers().isEmpty()) {
             lines.add("The engine on %s reports no containers.".formatted(node));
         }
@@ -74,6 +78,10 @@ public record WorkloadState(
                                 .map(each -> List.of("" + each.port(), each.unit()))));
         lines.addAll(
                 table(
+                        List.of("LOST PORT", "UNIT"),
+                        report.lost().stream().map(each -> List.of(each.port(), each.unit()))));
+        lines.addAll(
+                table(
                         List.of("NOT REPLICATED", "CONTAINER"),
                         report.unreplicated().stream()
                                 .map(each -> List.of(each.path(), each.container()))));
@@ -81,6 +89,28 @@ public record WorkloadState(
             lines.add("Further entries that are not shown: %d.".formatted(report.omitted()));
         }
         return lines;
+    }
+
+    private static List<String> describe(ApplicationReport.@Nullable Usage usage) {
+        if (usage == null) {
+            return List.of();
+        }
+        var lines = new ArrayList<String>();
+        if (usage.memoryBytes() > 0) {
+            long limit = usage.memoryLimitBytes();
+            lines.add(
+                    "Memory: "
+                            + size(usage.memoryBytes())
+                            + (limit > 0 ? " of " + size(limit) : "")
+                            + ".");
+        }
+        String limit = usage.milliCpuLimit() > 0 ? " of " + cpus(usage.milliCpuLimit()) : "";
+        lines.add("CPUs in use: " + cpus(usage.milliCpus()) + limit + ".");
+        return lines;
+    }
+
+    private static String cpus(long thousandths) {
+        return String.format(Locale.ROOT, "%.2f", thousandths / 1000.0);
     }
 
     /** Empty without rows. */

@@ -1,7 +1,6 @@
 package safekit.core.imports;
 
 import java.util.List;
-import java.util.Map;
 
 /**
  * What a survey has decided.
@@ -9,14 +8,8 @@ import java.util.Map;
  * @param paths the files and directories to copy. No mount below them is entered
  * @param units the units that stop for the last pass
  * @param bytes for the progress; 0 if the files were not measured
- * @param notes the files for the module's scripts, by their names in the image's directory import
  */
-public record CopyList(
-        List<String> paths,
-        List<String> excluded,
-        List<String> units,
-        long bytes,
-        Map<String, String> notes) {
+public record CopyList(List<String> paths, List<String> excluded, List<String> units, long bytes) {
     /** rsync and find take a path with wildcards for a pattern. */
     public static String asPattern(String path) {
         return path.matches("(?s).*[\\[\\]*?].*")

@@ -13,7 +13,6 @@ import java.util.Map;
  * @param parents the parent interfaces of its networks, by the names of those
  * @param bridgeAddresses the addresses of its own bridges, which move with it
  * @param otherNamespaces containerd's namespaces with containers that are not Docker's
- * @param dependentUnits the services that stop with Docker, and run a command of their own then
  */
 public record DockerEngine(
         String version,
@@ -29,7 +28,6 @@ public record DockerEngine(
         Map<String, String> parents,
         List<String> bridgeAddresses,
         List<String> otherNamespaces,
-        List<String> dependentUnits,
         boolean hasRootless) {
     /**
      * A directory that goes into the image. The first one is the data-root.

@@ -19,7 +19,13 @@ public record DockerPaths(List<Use> uses) {
             Pattern.compile("[\\\\%\"\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}\\x{FFFD}]");
 
     private static final Pattern COMPOSE_KEY =
-            Pattern.compile("(?m)^[^ #\\n]{0,3}(services|include|volumes|networks)\"? *:");
+            Pattern.compile(
+                    "(?m)^([^ #\\n]{0,3}(services|include|volumes|networks)\"? *:| +services *:\\s*$)");
+
+    /** A key with its value, which can go on in a list on the next lines. */
+    private static final Pattern ENV_FILE =
+            Pattern.compile("(?m)^[^#\\n]*\\benv_file *:(.*(?:\\R *(?:- |required *:).*)*)");
+
     private static final Pattern NETWORK =
             Pattern.compile("nfs.*|cifs|smb.*|ceph|9p|virtiofs|lustre|gfs2|ocfs2|autofs|fuse\\..*");
     private static final Pattern AMONG_PACKAGES =
@@ -148,6 +154,7 @@ public record DockerPaths(List<Use> uses) {
                     && file.matches("\\P{Cc}*\\.ya?ml")
                     && COMPOSE_KEY.matcher(disk.read(file)).find()) {
                 paths.add(file);
+                paths.addAll(environmentFiles(file, disk));
                 if (file.substring(0, file.lastIndexOf('/')).equals(directory)) {
                     paths.addAll(List.of(directory, directory + "/.env"));
                 }
@@ -156,11 +163,37 @@ public record DockerPaths(List<Use> uses) {
         return paths;
     }
 
+    /** Older versions of Compose merge these into their output, and cannot be asked for them. */
+    private static List<String> environmentFiles(String composeFile, Disk disk) {
+        String directory = composeFile.substring(0, composeFile.lastIndexOf('/') + 1);
+        return ENV_FILE.matcher(disk.read(composeFile))
+                .results()
+                .flatMap(found -> Stream.of(found.group(1).split("[\\s,'\"\\[\\]{}]+", -1)))
+                .filter(word -> word.matches("[\\w./-]+"))
+                .map(word -> word.startsWith("/") ? word : directory + word)
+                .filter(disk::isTrusted)
+                .map(disk::realPath)
+                .filter(disk::isFile)
+                .toList();
+    }
+
+    /** The nearest directory that has both a link and its target. */
+    private static String around(String link, String target) {
+        String directory = link.substring(0, link.lastIndexOf('/'));
+        return target.startsWith(directory + "/") ? directory : around(directory, target);
+    }
+
     private static Use classify(
             Named use, List<String> covered, List<String> ofSafeKit, Disk disk) {
         String path = use.path();
         String real = UNSAFE_NAME.matcher(path).find() ? path : disk.realPath(path);
         Kind kind = kind(use, real, covered, ofSafeKit, disk);
+        // A renewal, as of a certificate, adds a file and changes the link.
+        String both = kind == Kind.FILE && disk.isLink(path) ? around(path, real) : "";
+        var whole = new Named(use.mode(), use.user(), both);
+        if (!both.isEmpty() && kind(whole, both, covered, ofSafeKit, disk) == Kind.DIRECTORY) {
+            return new Use(Kind.DIRECTORY, use.mode(), use.user(), both, both);
+        }
         return new Use(kind, use.mode(), use.user(), path, kind == Kind.UNSAFE ? path : real);
     }
 

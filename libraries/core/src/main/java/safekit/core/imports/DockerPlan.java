@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import safekit.core.diagnostics.message.CommandText;
 import safekit.core.imports.DockerObjects.Container;
 import safekit.core.imports.DockerPaths.Kind;
 import safekit.core.imports.DockerPaths.Mode;
@@ -13,7 +12,11 @@ import safekit.core.imports.DockerPaths.Use;
 
 /** The plan of docker.safe. */
 public record DockerPlan(
-        DockerEngine engine, DockerObjects objects, DockerPaths paths, ImportSettings settings) {
+        DockerEngine engine,
+        DockerHost host,
+        DockerObjects objects,
+        DockerPaths paths,
+        ImportSettings settings) {
     private static final int ANONYMOUS_NAME_LENGTH = 64;
 
     /** Docker's own mounts, relative to the data-root. */
@@ -69,8 +72,12 @@ public record DockerPlan(
         section(lines, "Each node uses its own:", described(each -> each.kind() == Kind.NODE, ""));
         section(lines, "Provide these on the other nodes yourself:", needsOfNode());
         section(lines, "Not protected:", leftBehind());
+        section(
+                lines,
+                "The node does more for its containers, which only server.safe would move:",
+                host.describe());
         lines.add(
-                "The first start of the module restarts the containers. From then on, Docker runs only on the primary.");
+                "The first start of the module compares a copy of the containers with them, and then restarts them. From then on, Docker runs only on the primary.");
         var objections = new ArrayList<>(destination.objections(settings, amount));
         checkEngine(objections);
         checkStores(objections);
@@ -168,17 +175,7 @@ public record DockerPlan(
             objections.add(
                     "userns-remap takes its ids from each node's /etc/subuid. Protect the whole server with server.safe instead");
         }
-        for (String unit : engine.dependentUnits()) {
-            objections.add(
-                    "%1$s stops with Docker, and its ExecStop can remove containers, as compose down does. Protect the whole server with server.safe instead, or leave the containers to the module: %2$s"
-                            .formatted(
-                                    unit,
-                                    "mkdir -p %1$s && printf '[Service]\\nExecStop=\\nExecStopPost=\\n' >%1$s/keep-containers.conf && systemctl disable %2$s"
-                                            .formatted(
-                                                    CommandText.shellWord(
-                                                            "/etc/systemd/system/" + unit + ".d"),
-                                                    CommandText.shellWord(unit))));
-        }
+        objections.addAll(host.objections(settings.accepted()));
         for (String namespace : engine.otherNamespaces()) {
             objections.add(
                     "containerd also has containers in its namespace %s, which would stop with Docker. Move them to another server"

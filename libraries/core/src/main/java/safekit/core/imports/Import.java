@@ -9,12 +9,14 @@ import static safekit.core.imports.ImportStep.COPY_RUNNING;
 import static safekit.core.imports.ImportStep.COPY_STOPPED;
 import static safekit.core.imports.ImportStep.DISCARD_IMAGE;
 import static safekit.core.imports.ImportStep.FORGET;
+import static safekit.core.imports.ImportStep.GIVE_UP_ADDRESS;
 import static safekit.core.imports.ImportStep.HOLD;
 import static safekit.core.imports.ImportStep.MARK_IMAGE;
 import static safekit.core.imports.ImportStep.OPEN_IMAGE;
 import static safekit.core.imports.ImportStep.POWER_OFF;
 import static safekit.core.imports.ImportStep.READ_MARK;
 import static safekit.core.imports.ImportStep.REFUSE_IMAGE;
+import static safekit.core.imports.ImportStep.REHEARSE;
 import static safekit.core.imports.ImportStep.SAVE;
 import static safekit.core.imports.ImportStep.SETTLE;
 import static safekit.core.imports.ImportStep.START_MODULE;
@@ -22,7 +24,7 @@ import static safekit.core.imports.ImportStep.STOP_SOURCE;
 import static safekit.core.imports.ImportStep.SURVEY;
 import static safekit.core.imports.ImportStep.SYNC_SOURCE;
 import static safekit.core.imports.ImportStep.TRIM_IMAGE;
-import static safekit.core.imports.ImportStep.TRY_COPY;
+import static safekit.core.imports.ImportStep.WITHDRAW_ADDRESS;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +75,8 @@ public record Import(
         LOCAL,
         /** On this node, in directories that the module write-protects once it has run. */
         SHARED_DIRECTORIES,
+        /** On this node, which still has the module's virtual IP address as its own. */
+        SHARED_ADDRESS,
         /** On another machine, which may have the module's virtual IP address. */
         REMOTE
     }
@@ -152,8 +156,7 @@ public record Import(
         if (setting.obeys(ImportRule.EXISTING_IMAGE_IS_KEPT)) {
             all.add(CHECK_DIRECTORY);
         }
-        all.addAll(List.of(SAVE, OPEN_IMAGE, SURVEY, SYNC_SOURCE, COPY_RUNNING));
-        all.addAll(List.of(TRY_COPY, CLOSE_IMAGE));
+        all.addAll(List.of(SAVE, OPEN_IMAGE, SURVEY, SYNC_SOURCE, COPY_RUNNING, CLOSE_IMAGE));
         return all;
     }
 
@@ -163,10 +166,15 @@ public record Import(
                         markIsCommit()
                                 ? List.of(OPEN_IMAGE, READ_MARK, SETTLE)
                                 : List.of(SETTLE, OPEN_IMAGE, READ_MARK));
-        all.addAll(List.of(SURVEY, SYNC_SOURCE, COPY_RUNNING, TRIM_IMAGE));
+        all.addAll(List.of(SURVEY, SYNC_SOURCE, COPY_RUNNING, ADAPT_COPY, CLOSE_IMAGE, REHEARSE));
+        all.addAll(List.of(OPEN_IMAGE, SURVEY, SYNC_SOURCE, COPY_RUNNING, TRIM_IMAGE));
         // Clients wait from STOP_SOURCE until the module has started.
         all.addAll(List.of(HOLD, STOP_SOURCE, SYNC_SOURCE, COPY_STOPPED, ADAPT_COPY));
-        all.addAll(List.of(CLOSE_IMAGE, CONFIRM));
+        all.add(CLOSE_IMAGE);
+        if (setting.place() == Place.SHARED_ADDRESS) {
+            all.add(setting.obeys(ImportRule.ADDRESS_RETURNS) ? WITHDRAW_ADDRESS : GIVE_UP_ADDRESS);
+        }
+        all.add(CONFIRM);
         if (setting.commitsEarly()) {
             all.add(COMMIT);
         }
@@ -186,6 +194,9 @@ public record Import(
             if (!setting.obeys(ImportRule.PENDING_UNTIL_STARTED)) {
                 rest.addAll(List.of(MARK_IMAGE, FORGET));
             }
+        }
+        if (task != Task.COMMIT && setting.place() == Place.SHARED_ADDRESS) {
+            rest.add(GIVE_UP_ADDRESS);
         }
         if (task == Task.COMMIT) {
             rest.addAll(List.of(MARK_IMAGE, FORGET));

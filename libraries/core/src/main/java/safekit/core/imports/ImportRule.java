@@ -12,6 +12,8 @@ public enum ImportRule {
     COMMIT_IS_LATE,
     /** A source whose address or directories the module needs is retired before that start. */
     COMMIT_IS_EARLY,
+    /** Until the commit, a node removes the source's address only for the time of the hold. */
+    ADDRESS_RETURNS,
     /** The record says that a commit is possible before the source is put on hold. */
     CUTOVER_IS_RECORDED,
     /** A pass copies each file that has changed since the last one, whatever its size and time. */

@@ -32,15 +32,22 @@ public enum ImportStep {
     COPY_RUNNING,
     /** The same for the stopped source, so every error counts. */
     COPY_STOPPED,
-    /** Fails unless the copy can run on this node. */
-    TRY_COPY,
-    /** Makes the last copy fit for the module, and syncs the image. */
+    /** Makes the copy fit for the module, and syncs the image. The next pass undoes that. */
     ADAPT_COPY,
+    /**
+     * Starts the copy in a sandbox, and fails if it differs from the source. It changes no file.
+     */
+    REHEARSE,
 
     /** Begins a lease, during which the source's units cannot start. safeadmin renews it. */
     HOLD,
     /** Stops the source's units. This is where the outage begins. */
     STOP_SOURCE,
+    /**
+     * Removes the source's addresses from its node until the lease ends or the node reboots. Fails
+     * unless the other node still answers.
+     */
+    WITHDRAW_ADDRESS,
     /** Renews the lease for the last time, and allows the commit. Fails if the lease has ended. */
     CONFIRM,
     /**
@@ -53,6 +60,8 @@ public enum ImportStep {
      * which starts its units again.
      */
     SETTLE,
+    /** Removes the source's addresses from its node for good. */
+    GIVE_UP_ADDRESS,
     /** Powers a retired machine off, so that it gives up its address. */
     POWER_OFF,
     /** Starts the module, as primary if it has never run. Does nothing if it is starting. */

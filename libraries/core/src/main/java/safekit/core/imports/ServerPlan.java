@@ -5,18 +5,16 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import safekit.core.imports.ServerSurvey.Address;
+import safekit.core.config.module.address.LocalAddress;
 import safekit.core.imports.ServerUnits.Fate;
 
 /** The plan of server.safe. */
 public final class ServerPlan {
-    /** The first version of systemd that runs with cgroups of version 2. */
-    private static final int OLDEST_SYSTEMD = 233;
+    /** The first version that runs with cgroups of version 2, and has {@code --collect}. */
+    private static final int OLDEST_SYSTEMD = 236;
 
     private static final int MAX_SNAPS = 10;
     private static final Pattern SYSTEMD = Pattern.compile("systemd (\\d{1,6}).*");
-    private static final Pattern KERNEL_SETTING =
-            Pattern.compile("\\s*((?:vm|fs|kernel\\.(?:shm|sem|msg))[a-z_.-]*)\\s*=.*");
     private static final Pattern BROADCAST_PORT = Pattern.compile(".*:(67|547|5353|137)");
     private static final Pattern CONFIGURES_MACHINE =
             Pattern.compile("[^#]*\\b(ip|ifconfig|route|iptables|mount|modprobe)\\b.*");
@@ -24,7 +22,7 @@ public final class ServerPlan {
     private final ServerSurvey survey;
     private final ServerFacts facts;
     private final ServerUnits units;
-    private final List<Address> addresses;
+    private final ServerNetwork network;
     private final ImportSettings settings;
     private final String source;
     private final List<String> lines = new ArrayList<>();
@@ -35,7 +33,7 @@ public final class ServerPlan {
         this.source = source;
         facts = survey.facts();
         units = survey.units(settings);
-        addresses = survey.addresses(settings.virtualIp());
+        network = survey.network(settings);
     }
 
     /**
@@ -50,9 +48,11 @@ public final class ServerPlan {
             List<String> daemons) {
         var plan = new ServerPlan(survey, settings, source);
         plan.describeMoves();
+        plan.describeOwnNetwork();
         plan.describeStays();
         int heading = plan.lines.size();
-        plan.describeNetwork();
+        plan.describePrivileges();
+        plan.describeTranslation();
         plan.listItem(
                 "Warning: these programs run outside any unit, and are ended as in a reboot: %s. Give a systemd unit to each one that no boot would start.",
                 daemons.stream().sorted());
@@ -62,7 +62,7 @@ public final class ServerPlan {
         }
         plan.lines.add(
                 source
-                        + " keeps running during the copy. Clients wait for the last differences and one boot.");
+                        + " keeps running while its copy is made, booted in isolation and compared with it. Clients then wait for the last differences and one boot.");
         return new ImportPlan(plan.lines, plan.objections(destination));
     }
 
@@ -72,6 +72,9 @@ public final class ServerPlan {
             objections.add(
                     "rsync is not installed on %s. Install the package rsync there"
                             .formatted(source));
+        }
+        if (facts.first("rsync").matches(".* version v?([12]\\.|3\\.0\\.|3\\.1\\.[0-2]\\b).*")) {
+            objections.add("the rsync of %s is older than 3.1.3. Upgrade it".formatted(source));
         }
         if (!facts.first("architecture").equals(destination.architecture())) {
             objections.add(
@@ -84,8 +87,8 @@ public final class ServerPlan {
         String version = matches("systemd", SYSTEMD).findFirst().orElse("0");
         if (Integer.parseInt(version) < OLDEST_SYSTEMD) {
             objections.add(
-                    "the systemd %s of %s needs cgroups of version 1. Use kvm.safe, or upgrade it first"
-                            .formatted(version, source));
+                    "the systemd %s of %s is older than %d. Use kvm.safe, or upgrade it first"
+                            .formatted(version, source, OLDEST_SYSTEMD));
         }
         if (facts.has("moved")) {
             objections.add(
@@ -97,11 +100,7 @@ public final class ServerPlan {
                     source
                             + " runs SafeKit, and would be powered off. Run init on that node, without FROM");
         }
-        for (String file : facts.all("firewall-hook")) {
-            objections.add(
-                    "%s loads firewall rules when the network starts. That does not happen in a container, so hidden ports would be open. Load the rules with a unit instead, such as nftables.service or netfilter-persistent.service"
-                            .formatted(file));
-        }
+        objections.addAll(network.objections(source));
         objections.addAll(survey.objections());
         return objections;
     }
@@ -123,7 +122,7 @@ public final class ServerPlan {
                                                 Amount.describe(amount.bytes()),
                                                 amount.files())));
         item(
-                "its host name %s, its accounts, packages, SSH keys, firewall rules and cron jobs"
+                "its host name %s, its accounts, packages, SSH keys, firewall rules, mount points and cron jobs"
                         .formatted(facts.first("name")));
         listItem("these units: %s", Stream.of(units.running(Fate.MOVES, Fate.MANUAL)));
         listItem(
@@ -147,7 +146,7 @@ public final class ServerPlan {
             item(
                     source
                             + " is powered off, and keeps its old files. The units that move, cron too, no longer start on it");
-            if (addresses.stream().anyMatch(each -> each.address().equals(settings.virtualIp()))) {
+            if (network.hasVirtualIp()) {
                 item(
                         "Keep %s from starting again, because it would claim the address %s"
                                 .formatted(source, settings.virtualIp()));
@@ -157,7 +156,7 @@ public final class ServerPlan {
         item("SafeKit, and the data and services of its other modules");
         item(
                 source
-                        + " keeps sshd, its network, its updates and its old files. The units that move, cron too, no longer start on it");
+                        + " keeps sshd, its updates and its old files. The units that move, cron too, no longer start on it");
         if (survey.resolver().stream().anyMatch(this::namesItself)) {
             item(
                     "Warning: %s resolves names through itself. If that service moves, add another nameserver to its /etc/resolv.conf"
@@ -169,26 +168,86 @@ public final class ServerPlan {
         String[] words = resolver.split(" ", -1);
         return words[0].equals("nameserver")
                 && (words[1].matches("127\\..*|::1")
-                        || addresses.stream().anyMatch(each -> each.address().equals(words[1])));
+                        || (!network.hasVirtualIp()
+                                && network.addresses().stream()
+                                        .anyMatch(each ->
+                                                each.address().toString().equals(words[1]))));
     }
 
-    private void describeNetwork() {
+    private void describeOwnNetwork() {
+        if (network.isKept()) {
+            network.byInterface().forEach(this::describeInterface);
+            if (settings.isRemote() && settings.get("MAC").isEmpty()) {
+                item(
+                        "its MAC address, if the switch admits that. Each node tests it with frames from a second address. If your switch disables a port for that, give --set MAC=node");
+            }
+        }
+        if (network.moves().isEmpty()) {
+            return;
+        }
+        lines.add("What changes on this node:");
+        for (ServerNetwork.Move each : network.moves()) {
+            item(
+                    "It gets the address %s at once, and gives up %s in the cutover."
+                            .formatted(each.next(), each.old().address()));
+        }
+        listItem("The cutover changes that in %s.", network.files().stream());
+        item(
+                "It gets new SSH host keys then. Unless it has other modules, its host name becomes %s."
+                        .formatted(nodeName(facts.first("name"))));
+        item(
+                "A login at the old address ends in the cutover, and init continues without it. To watch it, log in at the new one.");
+    }
+
+    /** The host name of a node whose server keeps this one. */
+    public static String nodeName(String server) {
+        return server.replaceFirst("^[^.]*", "$0-node");
+    }
+
+    private void describeInterface(String name, List<LocalAddress> addresses) {
+        String text =
+                network.connects(name)
+                        ? "its interface %s with %s"
+                        : "Warning: its interface %s is not connected, because the node keeps %s. To move that too, add an unused address of that network to NODE_IP";
+        item(text.formatted(name, ServerNetwork.joined(addresses)));
+    }
+
+    private void describePrivileges() {
+        String reasons = String.join("; ", survey.needs().privileges());
+        if (settings.isPrivileged()) {
+            item(
+                    "Warning: it is privileged%s. Its root is root on the nodes, and its accounts share their ids with those of the nodes."
+                            .formatted(reasons.isEmpty() ? "" : ", because " + reasons));
+        } else if (reasons.isEmpty()) {
+            item("It is unprivileged, so its root has no power over the nodes.");
+        } else {
+            item("Warning: it is unprivileged, although " + reasons + ".");
+        }
+    }
+
+    private void describeTranslation() {
+        if (network.isKept()) {
+            return;
+        }
         String virtualIp = settings.virtualIp();
         String former =
-                ServerSurvey.joined(
-                        addresses.stream()
-                                .filter(each -> !each.address().equals(virtualIp))
+                ServerNetwork.joined(
+                        network.addresses().stream()
+                                .filter(each -> !each.address().equals(network.virtualIp()))
                                 .toList());
         if (!former.isEmpty()) {
             item(
                     "Clients reach it only at %s, no longer at %s. Its settings can go on naming those addresses."
                             .formatted(virtualIp, former));
         }
-        if (addresses.stream().map(Address::interfaceName).distinct().count() > 1) {
+        if (network.byInterface().size() > 1) {
             item(
                     "It has several networks now, but will connect to all of them from %s, so they need a route to that address."
                             .formatted(virtualIp));
         }
+        listItem(
+                "It receives no broadcast or multicast, which the UDP ports %s are used for.",
+                matches("udp", BROADCAST_PORT).map(Integer::valueOf).sorted().map(String::valueOf));
     }
 
     private void describeLimits() {
@@ -209,12 +268,20 @@ public final class ServerPlan {
                 "It cannot load kernel modules, so install these on each node: %s.",
                 facts.all("dkms").stream());
         listItem(
-                "It cannot change the kernel's settings, so set those that it needs on each node: %s.",
-                matches("sysctl", KERNEL_SETTING).sorted());
+                "The primary raises these settings of its kernel for it: %s.",
+                Stream.of(settings.get("KERNEL_SETTINGS")));
         listItem(
-                "It receives no broadcast or multicast, which the UDP ports %s are used for.",
-                matches("udp", BROADCAST_PORT).map(Integer::valueOf).sorted().map(String::valueOf));
-        if (matches("rc.local", CONFIGURES_MACHINE).findAny().isPresent()) {
+                "It cannot change these settings of the kernel, so set those that it needs on each node: %s.",
+                survey.needs().otherSettings().stream());
+        if (survey.volumes().size() > 1) {
+            item("Its file systems share the space of the image.");
+        }
+        listItem("The quotas of %s no longer apply.", facts.all("quota").stream());
+        if (facts.first("rsync").matches(".* version v?3\\.[1-4]\\..*")) {
+            item(
+                    "Warning: unless its vendor has fixed CVE-2026-53797 and 53801, this rsync lets the server's accounts read root's files during the copy. Version 3.5.0 does not.");
+        }
+        if (!network.isKept() && matches("rc.local", CONFIGURES_MACHINE).findAny().isPresent()) {
             item(
                     "/etc/rc.local moves, but seems to configure the machine. Put those lines into a unit that NODE_UNITS names.");
         }

@@ -10,27 +10,29 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.core.config.IpAddress;
+import safekit.core.config.module.FilledTemplate;
 import safekit.core.imports.ServerUnits.Fate;
 
 /**
  * What is known of a server. It depends only on the settings FROM and EXCLUDE, so the dialog can
  * use one survey for all its answers.
  *
+ * @param facts the output of {@code survey facts}, and the settings in the inventory
  * @param measures the output of {@code survey volumes}
  */
-public record ServerSurvey(ServerFacts facts, ServerFiles files, ServerFacts measures) {
+public record ServerSurvey(
+        ServerFacts facts,
+        ServerFiles files,
+        ServerFacts measures,
+        List<Rehearsal.Item> inventory) {
     /** Higher ports often change at each start. */
     private static final int FIRST_DYNAMIC_PORT = 32768;
 
     private static final Pattern VOLUME = Pattern.compile("(\\d{1,18})\t(\\d{1,18})\t(/.*)");
     private static final Pattern LISTENER =
             Pattern.compile(".*:(\\d{1,5})\t.*/([^/]*\\.service)(/.*)?");
-    private static final Pattern VIRTUAL_INTERFACE =
-            Pattern.compile("(docker|br-|veth|virbr|lxc|cni|podman|tun|tap|wg|tailscale|zt).*");
 
     record Port(int number, String unit) {}
-
-    record Address(String interfaceName, String address) {}
 
     /** The file systems and subvolumes that are copied, by their paths. */
     Map<String, Amount> volumes() {
@@ -70,7 +72,19 @@ public record ServerSurvey(ServerFacts facts, ServerFiles files, ServerFacts mea
     }
 
     public ServerUnits units(ImportSettings settings) {
-        return ServerUnits.of(facts, settings);
+        return ServerUnits.of(facts, settings, network(settings));
+    }
+
+    public ServerNetwork network(ImportSettings settings) {
+        return ServerNetwork.of(facts, settings);
+    }
+
+    ServerNeeds needs() {
+        return new ServerNeeds(facts, files);
+    }
+
+    public boolean hasDocker() {
+        return facts.has("dockerd");
     }
 
     /** The TCP ports on which the moving services listen. */
@@ -86,48 +100,6 @@ public record ServerSurvey(ServerFacts facts, ServerFiles files, ServerFacts mea
                 .toList();
     }
 
-    /** The address that clients have used comes first. Those of other modules are left out. */
-    List<Address> addresses(String virtualIp) {
-        String main = mainInterface(virtualIp);
-        List<String> ofModules =
-                facts.moduleElements("virtual_addr").map(each -> each.value("addr")).toList();
-        return facts.rows("address", 4).stream()
-                .filter(row -> !row.contains("temporary"))
-                .map(row -> new Address(row.get(1), row.get(3).replaceFirst("/.*", "")))
-                .filter(each -> !VIRTUAL_INTERFACE.matcher(each.interfaceName()).matches())
-                .filter(each ->
-                        each.address().equals(virtualIp) || !ofModules.contains(each.address()))
-                .sorted(
-                        Comparator.comparing((Address each) -> !each.address().equals(virtualIp))
-                                .thenComparing(each -> !each.interfaceName().equals(main)))
-                .toList();
-    }
-
-    /** The one with the virtual IP address in its subnet, or else with the default route. */
-    private String mainInterface(String virtualIp) {
-        IpAddress address = IpAddress.parse(virtualIp);
-        boolean isSix = address != null && address.isSix();
-        return Stream.concat(
-                        facts.rows("subnet", 3).stream()
-                                .filter(row ->
-                                        address != null && contains(row.getFirst(), address)),
-                        facts.rows(isSix ? "gateway6" : "gateway4", 3).stream())
-                .filter(row -> row.subList(0, row.size() - 1).contains("dev"))
-                .map(row -> row.get(row.lastIndexOf("dev") + 1))
-                .findFirst()
-                .orElse("");
-    }
-
-    private static boolean contains(String subnet, IpAddress address) {
-        String[] parts = subnet.split("/", 2);
-        IpAddress network = IpAddress.parse(parts[0]);
-        if (network == null || network.isSix() != address.isSix()) {
-            return false;
-        }
-        return network.equals(
-                parts.length == 1 ? address : address.network(Integer.parseInt(parts[1])));
-    }
-
     /** The lines for the copy's /etc/resolv.conf, which no network manager writes there. */
     public List<String> resolver() {
         return facts.rows("resolver", 2).stream()
@@ -141,52 +113,54 @@ public record ServerSurvey(ServerFacts facts, ServerFiles files, ServerFacts mea
                 List.copyOf(volumes().keySet()),
                 files.excluded(),
                 units(settings).names(Fate.MOVES, Fate.MANUAL),
-                total().bytes(),
-                Map.of(
-                        "server",
-                        CopyList.text(identity(addresses(settings.virtualIp()))),
-                        "ports",
-                        CopyList.text(
-                                ports(settings).stream()
-                                        .map(each -> each.number() + " " + each.unit())
-                                        .toList())));
-    }
-
-    private List<String> identity(List<Address> addresses) {
-        var lines = new ArrayList<>(List.of("HOST_NAME=" + facts.first("name")));
-        if (!addresses.isEmpty()) {
-            String name = addresses.getFirst().interfaceName();
-            String file = "/sys/class/net/" + name + "/address:";
-            lines.add("INTERFACE=" + name);
-            lines.add(
-                    "MAC="
-                            + facts.all("mac").stream()
-                                    .filter(line -> line.startsWith(file))
-                                    .map(line -> line.substring(file.length()))
-                                    .collect(Collectors.joining()));
-        }
-        lines.add("ADDRESSES=" + joined(addresses));
-        return lines;
-    }
-
-    static String joined(List<Address> addresses) {
-        return addresses.stream().map(Address::address).collect(Collectors.joining(" "));
+                total().bytes());
     }
 
     /** The proposals for {@code init}, in the form of {@code setup discover}. */
-    public List<String> proposals(ImportSettings settings, long freeBytes) {
+    public List<String> proposals(ImportSettings answers, long freeBytes) {
+        ServerNetwork network = network(answers);
         var lines = new ArrayList<String>();
+        if (answers.virtualIp().isEmpty() && network.virtualIp() != null) {
+            lines.add("VIRTUAL_IP=" + network.virtualIp());
+        }
+        lines.add("ADOPTED_ADDRESSES=" + ServerNetwork.joined(network.addresses()));
+        lines.add("INTERFACES=" + network.interfaces());
+        if (network.takesNodeAddress()) {
+            lines.add(
+                    "<parameter name=\"NODE_IP\" label=\"Unused address for this node, because the server keeps %s\"/>"
+                            .formatted(network.virtualIp()));
+        }
         lines.add("SIZE=" + total().proposedImage(freeBytes));
         lines.add(
                 "PORTS="
-                        + ports(settings).stream()
+                        + ports(answers.with("INTERFACES", network.interfaces())).stream()
                                 .map(each -> String.valueOf(each.number()))
                                 .distinct()
                                 .collect(Collectors.joining(",")));
-        if (settings.isRemote()) {
-            lines.add("ADOPTED_ADDRESSES=" + joined(addresses(settings.virtualIp())));
+        if (answers.isRemote() && facts.first("memory").matches("\\d{1,15}")) {
+            lines.add(
+                    "MEMORY=" + Amount.wholeGibibytes(Long.parseLong(facts.first("memory")) << 10));
         }
+        lines.add("KERNEL_SETTINGS=" + needs().raisedSettings());
+        lines.addAll(privilegeQuestion());
         return lines;
+    }
+
+    /** A question without a default, which {@code --yes} therefore does not answer. */
+    private List<String> privilegeQuestion() {
+        List<String> reasons = needs().privileges();
+        String label =
+                "Run the server privileged, so that its root is root on the nodes? It needs that, because "
+                        + String.join("; ", reasons);
+        return List.of(
+                reasons.isEmpty() ? "PRIVILEGED=no" : "PRIVILEGED=",
+                "<parameter name=\"PRIVILEGED\" choices=\"yes no\" use=\"%s\" label=\"%s\"/>"
+                        .formatted(
+                                reasons.isEmpty() ? "advanced" : "required",
+                                reasons.isEmpty()
+                                        ? "Run the server privileged, so that its root is root on the nodes"
+                                        : FilledTemplate.escaped(
+                                                label.replaceAll("\\p{Cc}", "?"))));
     }
 
     /** The wrong answers, in the same form. */
@@ -198,6 +172,13 @@ public record ServerSurvey(ServerFacts facts, ServerFiles files, ServerFacts mea
                                 || (each.matches("[1-9]\\d{0,4}")
                                         && Integer.parseInt(each) <= 65535))) {
             lines.add("PORTS! PORTS needs TCP ports separated by commas, such as 80,443, or none");
+        }
+        if (settings.words("NODE_IP").size() != settings.nodeAddresses().size()
+                || settings.nodeAddresses().contains(IpAddress.parse(settings.virtualIp()))) {
+            lines.add("NODE_IP! NODE_IP needs unused IP addresses, separated by commas");
+        }
+        if (settings.get("CPUS").matches("0+")) {
+            lines.add("CPUS! CPUS needs at least 1. Leave it empty for no limit");
         }
         if (!settings.excluded().stream().allMatch(each -> each.matches(" */.*[^/ ].*"))) {
             lines.add("EXCLUDE! EXCLUDE needs directories that begin with /, separated by commas");

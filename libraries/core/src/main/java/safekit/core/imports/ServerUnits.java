@@ -13,13 +13,18 @@ import java.util.stream.Stream;
 
 /** Decides which systemd units of a server move into its container. */
 public record ServerUnits(List<Unit> all) {
-    /** These manage hardware, disks, the network, the clock, the kernel or a hypervisor. */
+    /** These configure the network, in a way that also works in a container. */
+    private static final Pattern OF_THE_NETWORK =
+            Pattern.compile(
+                    "networking|network|ifup.*|ifupdown.*|NetworkManager.*|systemd-(networkd|resolved).*|networkd-dispatcher"
+                            + "|netplan.*|wicked.*|connman|dhcpcd.*|resolvconf.*|rdnssd");
+
+    /** These manage hardware, disks, the clock, the kernel or a hypervisor. */
     private static final Pattern OF_THE_MACHINE =
             Pattern.compile(
-                    "safeadmin|safewebserver|safenotif|safekit-.*|networking|network|ifup.*|ifupdown.*|NetworkManager.*|ModemManager"
-                            + "|systemd-(networkd|resolved|timesyncd|time-wait-sync|udev|oomd|modules-load|binfmt|pstore|growfs|repart|zram).*"
-                            + "|networkd-dispatcher|netplan.*|wicked.*|connman|dhcpcd.*|wpa_supplicant.*|resolvconf.*|rdnssd|lldpd|bluetooth"
-                            + "|openvswitch.*|ovs.*|frr|bird6?|keepalived|corosync|pacemaker|pcsd|drbd.*"
+                    "safeadmin|safewebserver|safenotif|safekit-.*|ModemManager|wpa_supplicant.*|lldpd|bluetooth"
+                            + "|systemd-(timesyncd|time-wait-sync|udev|oomd|modules-load|binfmt|pstore|growfs|repart|zram).*"
+                            + "|openvswitch.*|ovs.*|keepalived|corosync|pacemaker|pcsd|drbd.*"
                             + "|chrony.*|ntp(d|sec|date)?([-@].*)?|openntpd|hwclock.*|fake-hwclock.*"
                             + "|cloud-(init|config|final).*|(qemu-guest|spice-vd)agent.*|qemu-guest-agent|open-vm-tools|vmtoolsd|vgauthd?|hv[-_].*|hyperv.*"
                             + "|wa(linux)?agent.*|google-.*|(snap\\.)?amazon-ssm-agent.*|ec2-.*|droplet-agent|hc-net.*|xe-daemon|vboxadd.*|lxd-agent"
@@ -30,10 +35,10 @@ public record ServerUnits(List<Unit> all) {
                             + "|(serial-|console-|container-)?getty.*|console-setup|keyboard-setup|plymouth.*|setvtrgb|gdm3?|lightdm|sddm"
                             + "|libvirt.*|virt[a-z]*d(-.*)?|nfs-(kernel-)?server|nfs-(mountd|idmapd|blkmap)|nfsdcld|proc-fs-nfsd|snapd.*|snap\\..*");
 
-    /** A node may depend on one for its administrator or its peer. */
-    private static final Pattern VPN =
+    /** A node that keeps its address may depend on one for its administrator or its peer. */
+    private static final Pattern VPN_OR_ROUTER =
             Pattern.compile(
-                    "wg-quick.*|openvpn.*|tailscaled|zerotier-one|strongswan.*|ipsec|tinc.*|netbird");
+                    "frr|bird6?|wg-quick.*|openvpn(?!-server).*|tailscaled|zerotier-one|strongswan.*|ipsec|tinc.*|netbird");
 
     private static final Pattern NEEDED_EVERYWHERE =
             Pattern.compile(
@@ -46,6 +51,8 @@ public record ServerUnits(List<Unit> all) {
     public enum Fate {
         /** It stays on the machine, and is skipped in the copy. */
         MACHINE,
+        /** The machine keeps it, and the copy runs it while that has its own network. */
+        NETWORK,
         /** The machine keeps it, and the copy has it too. */
         BOTH,
         MOVES,
@@ -53,7 +60,16 @@ public record ServerUnits(List<Unit> all) {
         MANUAL
     }
 
-    public record Unit(String name, Fate fate, boolean isActive) {}
+    /**
+     * @param startsAtBoot false if only a request starts it
+     * @param configuresNetwork whether it is done before the network counts as started
+     */
+    public record Unit(
+            String name,
+            Fate fate,
+            boolean isActive,
+            boolean startsAtBoot,
+            boolean configuresNetwork) {}
 
     /** One unit in the output of {@code systemctl show}. */
     public record Properties(Map<String, String> values) {
@@ -81,11 +97,26 @@ public record ServerUnits(List<Unit> all) {
         }
 
         private boolean startsBefore(String target) {
-            return List.of(get("Before").split(" ", -1)).contains(target);
+            return lists("Before", target);
+        }
+
+        private boolean lists(String name, String unit) {
+            return List.of(get(name).split(" ", -1)).contains(unit);
+        }
+
+        private Unit with(Fate fate) {
+            return new Unit(
+                    get("Id"),
+                    fate,
+                    get("ActiveState").equals("active"),
+                    fate == Fate.MANUAL || !(get("WantedBy") + get("RequiredBy")).isEmpty(),
+                    (startsBefore("network.target") || startsBefore("network-online.target"))
+                            && !lists("After", "network.target")
+                            && !get("Id").contains("wait-online"));
         }
     }
 
-    static ServerUnits of(ServerFacts facts, ImportSettings settings) {
+    static ServerUnits of(ServerFacts facts, ImportSettings settings, ServerNetwork network) {
         // The services of the modules that the machine runs stay with them.
         Set<String> named =
                 Stream.concat(
@@ -98,25 +129,30 @@ public record ServerUnits(List<Unit> all) {
                         .collect(Collectors.toSet());
         var units = new ArrayList<Unit>();
         for (Properties each : Properties.parse(facts.all("unit"))) {
-            boolean isActive = each.get("ActiveState").equals("active");
-            fate(each, named, facts)
-                    .ifPresent(fate -> units.add(new Unit(each.get("Id"), fate, isActive)));
+            fate(each, named, network).map(each::with).ifPresent(units::add);
         }
         units.sort(Comparator.comparing(Unit::name));
         return new ServerUnits(units);
     }
 
     /** Empty for a unit that does not run, and that nothing starts. */
-    private static Optional<Fate> fate(Properties unit, Set<String> named, ServerFacts facts) {
+    private static Optional<Fate> fate(Properties unit, Set<String> named, ServerNetwork network) {
+        ServerFacts facts = network.facts();
+        Fate ofNetwork = network.isKept() ? Fate.NETWORK : Fate.MACHINE;
         String id = unit.get("Id");
         String base = id.replaceFirst("\\.[a-z]+$", "");
         if (!unit.isLoaded() || unit.get("Transient").equals("yes")) {
             return Optional.empty();
         }
-        if (named.contains(id)
-                || named.contains(base)
-                || OF_THE_MACHINE.matcher(base).matches()
-                || (facts.has("safekit") && VPN.matcher(base).matches())) {
+        if (named.contains(id) || named.contains(base) || OF_THE_MACHINE.matcher(base).matches()) {
+            return Optional.of(Fate.MACHINE);
+        }
+        if (OF_THE_NETWORK.matcher(base).matches()) {
+            return Optional.of(ofNetwork);
+        }
+        boolean mayBeNeeded =
+                facts.has("safekit") && (!network.isKept() || network.carriesCluster());
+        if (mayBeNeeded && VPN_OR_ROUTER.matcher(base).matches()) {
             return Optional.of(Fate.MACHINE);
         }
         if (facts.all("linger").stream().anyMatch(uid -> id.equals("user@" + uid + ".service"))) {
@@ -125,8 +161,9 @@ public record ServerUnits(List<Unit> all) {
         if (NEEDED_EVERYWHERE.matcher(base).matches() || unit.startsBefore("network-pre.target")) {
             return Optional.of(Fate.BOTH);
         }
-        if (unit.startsBefore("network.target") || unit.startsBefore("network-online.target")) {
-            return Optional.of(Fate.MACHINE);
+        if ((unit.startsBefore("network.target") || unit.startsBefore("network-online.target"))
+                && !(network.isKept() && VPN_OR_ROUTER.matcher(base).matches())) {
+            return Optional.of(ofNetwork);
         }
         if (unit.get("DefaultDependencies").equals("no")) {
             return Optional.of(Fate.BOTH);

@@ -21,7 +21,9 @@ class DockerPlanTest {
     private static final class Disk implements DockerPaths.Disk {
         @Override
         public String realPath(String path) {
-            return path.replaceFirst("^/(link|theirs)\\b", "/srv");
+            return path.replaceFirst("^/(link|theirs)\\b", "/srv")
+                    .replace("/live/cert.pem", "/archive/cert1.pem")
+                    .replace("/site/../", "/");
         }
 
         @Override
@@ -41,7 +43,7 @@ class DockerPlanTest {
 
         @Override
         public boolean isLink(String path) {
-            return path.matches("/link|/theirs");
+            return path.matches("/link|/theirs|.*/live/cert.pem");
         }
 
         @Override
@@ -51,6 +53,9 @@ class DockerPlanTest {
 
         @Override
         public String read(String path) {
+            if (path.endsWith("indented.yml")) {
+                return "  services:\n    web:\n      env_file:\n        - ../shop.env\n";
+            }
             return path.endsWith("compose.yml") ? "# A project\nservices:\n" : "  services: none\n";
         }
 
@@ -154,6 +159,40 @@ class DockerPlanTest {
     }
 
     @Test
+    void a_renewed_certificate_and_the_environment_of_a_project_move() {
+        DockerPaths paths =
+                paths(
+                        container(
+                                project("/srv/site", "indented.yml"),
+                                bind("/etc/acme/live/cert.pem")));
+        assertThat(paths.paths(Kind.DIRECTORY)).containsExactly("/etc/acme", "/srv/site");
+        assertThat(paths.paths(Kind.FILE)).containsExactly("/srv/shop.env");
+    }
+
+    @Test
+    void a_node_that_does_more_for_its_containers_is_refused_until_that_is_accepted() {
+        var host =
+                new DockerHost(
+                        Rehearsal.Item.parse(
+                                """
+                                tcp\t22\tssh.service
+                                tcp\t443\tnginx.service
+                                tcp\tlocalhost:8080\tdocker.service
+                                firewall\t-A DOCKER-USER -p tcp --dport 5432 -j DROP
+                                """),
+                        List.of("shop.service"),
+                        List.of("/etc/cron.d/dump"));
+        assertThat(host.describe()).hasSize(3);
+        assertThat(host.objections(List.of()))
+                .allMatch(each -> each.contains("server.safe"))
+                .satisfiesExactly(
+                        each -> assertThat(each).contains("5432"),
+                        each -> assertThat(each).contains("8080", "nginx").doesNotContain("ssh"),
+                        each -> assertThat(each).contains("systemctl disable shop.service"));
+        assertThat(host.objections(List.of("firewall", "proxy"))).hasSize(1);
+    }
+
+    @Test
     void a_path_cannot_add_a_line_to_the_report() {
         assertThat(
                         paths(container(Map.of(), bind("/a\nb"), bind("/etc"), bind("/srv/new")))
@@ -167,7 +206,12 @@ class DockerPlanTest {
     private static ImportPlan plan(DockerEngine engine, Container container, Volume... volumes) {
         var settings = new ImportSettings(Map.of("SIZE", "9G", "DIRECTORY", "/images/docker"));
         var objects = new DockerObjects(List.of(container), List.of(volumes));
-        return new DockerPlan(engine, objects, paths(container), settings)
+        return new DockerPlan(
+                        engine,
+                        new DockerHost(List.of(), List.of(), List.of()),
+                        objects,
+                        paths(container),
+                        settings)
                 .describe(
                         new Destination("node1", "", true, List.of(), true, 1L << 40),
                         Amount.NOTHING);
@@ -190,7 +234,6 @@ class DockerPlanTest {
                 List.of("/etc/default/docker"),
                 Map.of("lan", "eth1"),
                 List.of("172.17.0.1"),
-                List.of(),
                 List.of(),
                 true);
     }
@@ -215,11 +258,9 @@ class DockerPlanTest {
                         Map.of(),
                         List.of(),
                         List.of("k8s.io"),
-                        List.of("shop.service"),
                         false);
         assertThat(String.join("\n", plan(engine, container(Map.of())).objections()))
                 .contains("swarm", "zfs", "overlay2.size", "userns-remap", "k8s.io", "untrusted")
-                .contains("systemctl disable shop.service")
                 .contains("/images is a link", "is inside /images", "/elsewhere")
                 .contains("/images/link", "/images/fstab", "/images/volumes");
     }

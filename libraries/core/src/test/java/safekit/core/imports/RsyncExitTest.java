@@ -5,6 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class RsyncExitTest {
+    @Test
+    void a_file_that_changes_is_no_lasting_error() {
+        String tooLarge = "rsync: rsync_xal_set: lsetxattr(a) failed: Argument list too long (7)";
+        String output = "rsync: read errors mapping b: No data available (61)\n" + tooLarge;
+        assertThat(new RsyncExit(23, output).lastingErrors()).containsExactly(tooLarge);
+    }
+
     private static final String VANISHED =
             """
             file has vanished: "/var/log/syslog.1"

@@ -50,11 +50,25 @@ class ServerPlanTest {
             address\t3: eth1    inet6 fd00::1234/64 scope global temporary dynamic
             address\t4: docker0    inet 172.17.0.1/16 scope global docker0
             mac\t/sys/class/net/eth1/address:02:00:00:00:00:05
-            subnet\t10.1.0.0/24 dev eth1 scope link src 10.1.0.5
-            gateway4\tdefault via 192.168.0.1 dev eth0
+            route4\tdefault via 192.168.0.1 dev eth0
+            route4\t10.1.0.0/24 dev eth1 proto kernel scope link src 10.1.0.5
+            route4\t10.9.0.0/24 via 10.1.0.254 dev eth1 linkdown
+            flags\t/tank rw,nosuid,noexec,relatime
             """
                     + unit("web.service", "UnitFileState=enabled")
                     + unit("ssh.service", "UnitFileState=enabled");
+
+    private static final String STATIC =
+            """
+            address\t3: eth1    inet6 fd00::5/64 scope global
+            network-file\t10.1.0.5 /etc/network/interfaces
+            network-file\tFD00::5 /etc/network/interfaces.d/six
+            sshd-file\t10.1.0.5 /etc/ssh/sshd_config
+            """;
+
+    private static final String[] AT_ITS_ADDRESS = {
+        "VIRTUAL_IP=10.1.0.5", "NODE_IP=10.1.0.15", "INTERFACES=eth1,02:00:00:00:00:05,vip"
+    };
 
     private static String unit(String id, String properties) {
         return ("Id=" + id + ";LoadState=loaded;ActiveState=active;" + properties + ";;")
@@ -83,7 +97,8 @@ class ServerPlanTest {
         String volumes =
                 CopyList.text(
                         files.local().stream().map("volume\t1073741824\t1000\t"::concat).toList());
-        return new ServerSurvey(facts, files, ServerFacts.parse(volumes));
+        return new ServerSurvey(
+                facts, files, ServerFacts.parse(volumes), Rehearsal.Item.parse(lines));
     }
 
     private static ImportPlan plan(String lines, String... pairs) {
@@ -124,14 +139,116 @@ class ServerPlanTest {
 
     @Test
     void the_scripts_get_the_address_that_clients_have_used_first() {
-        assertThat(survey("").copyList(settings()).notes())
+        ServerSurvey survey = survey("setting\tkernel.msgmnb=65536");
+        assertThat(new Adaptation(survey, settings()).notes(ServerFacts.parse(""), false))
                 .containsEntry("ports", "80 web.service\n")
+                .containsEntry("notes/mount-points", "nosuid,noexec,bind /tank\n")
                 .containsEntry(
                         "server",
-                        "HOST_NAME=old\nINTERFACE=eth1\nMAC=02:00:00:00:00:05\nADDRESSES=10.1.0.5 192.168.0.5\n");
-        assertThat(survey("").addresses("172.30.0.1").getFirst().interfaceName()).isEqualTo("eth0");
-        assertThat(survey("").proposals(settings("FROM=old"), 100L << 30))
-                .containsExactly("SIZE=12G", "PORTS=80", "ADOPTED_ADDRESSES=10.1.0.5 192.168.0.5");
+                        "HOST_NAME=old\nINTERFACE=eth1\nMAC=02:00:00:00:00:05\nADDRESSES=10.1.0.5 192.168.0.5\nKEPT=10.1.0.5\nWIRE_MAC=node\nSETTING=kernel.msgmnb=65536\n");
+        assertThat(
+                        survey.network(settings("VIRTUAL_IP=172.30.0.1"))
+                                .addresses()
+                                .getFirst()
+                                .interfaceName())
+                .isEqualTo("eth0");
+    }
+
+    @Test
+    void a_server_keeps_its_address_and_has_no_privileges_by_default() {
+        assertThat(survey("").proposals(settings("FROM=old", "VIRTUAL_IP="), 100L << 30))
+                .contains("VIRTUAL_IP=192.168.0.5", "SIZE=12G", "PORTS=80")
+                .contains("INTERFACES=eth0,,vip eth1,02:00:00:00:00:05,10.1.0.0/24")
+                .contains("PRIVILEGED=") // It mounts /home with NFS.
+                .noneMatch(each -> each.contains("NODE_IP"));
+        assertThat(survey("samba-acl\tx\ndockerd\t1\nlarge-id\tsssd").needs().privileges())
+                .hasSize(4);
+        var plain = ServerFacts.parse("setting\tvm.max_map_count=262144\nsetting\tvm.swappiness=1");
+        assertThat(
+                        new ServerSurvey(plain, ServerFiles.of(plain, List.of()), plain, List.of())
+                                .proposals(settings(), 100L << 30))
+                .contains(
+                        "PRIVILEGED=no", "INTERFACES=", "KERNEL_SETTINGS=vm.max_map_count=262144");
+    }
+
+    @Test
+    void a_node_gets_a_new_address_for_each_that_its_server_keeps() {
+        ServerNetwork network = survey(STATIC).network(settings(AT_ITS_ADDRESS));
+        assertThat(network.moves().stream().map(ServerNetwork.Move::line))
+                .satisfiesExactly(
+                        each -> assertThat(each).isEqualTo("eth1 10.1.0.5 10.1.0.15 24"),
+                        each -> assertThat(each).matches("eth1 fd00::5 fd00::[0-9a-f:]{10,} 64"));
+        assertThat(network.interfaces()).isEqualTo("eth1,02:00:00:00:00:05,vip eth0,,none");
+        assertThat(network.files())
+                .containsExactly(
+                        "/etc/network/interfaces",
+                        "/etc/ssh/sshd_config",
+                        "/etc/network/interfaces.d/six");
+        assertThat(network.commands("eth1"))
+                .endsWith("route replace 10.9.0.0/24 via 10.1.0.254 dev eth1");
+        assertThat(plan(STATIC, AT_ITS_ADDRESS).objections()).isEmpty();
+
+        String added =
+                network.moves().stream()
+                        .map(each ->
+                                "address\t3: eth1 inet %s/24 scope global\n".formatted(each.next()))
+                        .collect(Collectors.joining());
+        assertThat(survey(added + STATIC).network(settings(AT_ITS_ADDRESS)).addresses())
+                .isEqualTo(network.addresses());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "address\t3: eth1 inet 10.1.0.6/24 scope global | 10.1.0.6/24",
+                "address\t3: eth1 inet6 fd00::6/64 scope global | cannot give up the address fd00::6",
+                "'cluster\tfd00::7\naddress\t3: eth1 inet6 fd00::7/64 scope global dynamic' | fd00::7 by itself",
+                "address\t3: eth1 inet 10.1.0.5/24 scope global dynamic | static address"
+            })
+    void an_address_that_the_node_cannot_give_up_is_refused(String line, String objection) {
+        assertThat(plan(STATIC + line, AT_ITS_ADDRESS).objections())
+                .anyMatch(each -> each.contains(objection));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "networking.service, MACHINE, NETWORK",
+        "wg-quick@wg0.service, MACHINE, MOVES",
+        "openvpn-server@office.service, MOVES, MOVES"
+    })
+    void its_network_units_run_only_at_its_own_address(String id, Fate translated, Fate own) {
+        ServerSurvey survey = survey("safekit\t/opt/safekit\n" + unit(id, "UnitFileState=enabled"));
+        assertThat(survey.units(settings()).names(translated)).contains(id);
+        assertThat(survey.units(settings(AT_ITS_ADDRESS)).names(own)).contains(id);
+    }
+
+    @Test
+    void the_copy_is_expected_to_have_only_what_moves() {
+        String inventory =
+                """
+                firewall\t-A INPUT -j DROP
+                tcp\t80\tweb.service
+                udp\t123\tchrony.service
+                tcp\tlocalhost:6010\tsession-1.scope
+                unit\tmail.service
+                unit\tasked.service
+                mount\t/tank noexec
+                mount\t/home
+                setting\tnet.ipv4.ip_forward=1
+                setting\tvm.swappiness=1
+                """
+                        + unit("chrony.service", "")
+                        + unit("mail.service", "WantedBy=multi-user.target")
+                        + unit("asked.service", "TriggeredBy=asked.socket");
+        assertThat(new Adaptation(survey(inventory), settings()).rehearsal().expected())
+                .map(Rehearsal.Item::key)
+                .containsExactly(
+                        "tcp:80",
+                        "unit:mail.service",
+                        "mount:/tank",
+                        "setting:net.ipv4.ip_forward",
+                        "firewall");
     }
 
     @ParameterizedTest
@@ -169,7 +286,7 @@ class ServerPlanTest {
         "architecture\taarch64, aarch64",
         "systemd\tsystemd 219, kvm.safe",
         "moved\toffice, office",
-        "firewall-hook\t/etc/network/interfaces, /etc/network/interfaces",
+        "rsync\trsync  version 3.1.2  protocol version 31, 3.1.3",
         "safeadmin\tactive, without FROM",
         "mounted\t/mnt/a\\x0ab ext4 /dev/sde, /mnt/a\\x0ab",
         "mounted\t/mnt/a\\xffb ext4 /dev/sde, /mnt/a\\xffb"
@@ -186,7 +303,7 @@ class ServerPlanTest {
     void a_file_system_that_was_not_measured_is_refused() {
         ServerSurvey all = survey("");
         var measures = ServerFacts.parse("volume\t1\t1\t/\nno-directory\t/tank");
-        assertThat(new ServerSurvey(all.facts(), all.files(), measures).objections())
+        assertThat(new ServerSurvey(all.facts(), all.files(), measures, List.of()).objections())
                 .singleElement()
                 .asString()
                 .contains("/srv/café disk");
@@ -208,7 +325,9 @@ class ServerPlanTest {
         "qemu\t4711, kvm.safe",
         "snap\tlxd, lxd",
         "dkms\tnvidia, nvidia",
-        "sysctl\tvm.max_map_count = 262144, vm.max_map_count",
+        "setting\tvm.swappiness=1, vm.swappiness",
+        "quota\t/home, quotas",
+        "rsync\trsync  version 3.2.7  protocol version 31, CVE",
         "udp\t0.0.0.0%eth0:67, ports 67",
         "rc.local\tip route add default, rc.local",
         "resolver\tnameserver 10.1.0.5, resolv.conf"
@@ -219,7 +338,16 @@ class ServerPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PORTS=0", "PORTS=65536", "PORTS=http", "EXCLUDE=backup", "EXCLUDE=/"})
+    @CsvSource({
+        "PORTS=0",
+        "PORTS=65536",
+        "PORTS=http",
+        "EXCLUDE=backup",
+        "EXCLUDE=/",
+        "NODE_IP=x",
+        "NODE_IP=10.1.0.126",
+        "CPUS=0"
+    })
     void a_wrong_answer_is_rejected(String answer) {
         assertThat(ServerSurvey.rejections(settings("PORTS=25, 443"))).isEmpty();
         assertThat(ServerSurvey.rejections(settings(answer))).hasSize(1);

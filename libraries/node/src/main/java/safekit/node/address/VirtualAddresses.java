@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +120,9 @@ public final class VirtualAddresses implements Addresses {
      */
     public static VirtualAddresses left(ModuleHome home, VirtualIp vip, Consumer<LogLine> log)
             throws IOException {
-        return new VirtualAddresses(vip, ResolvedAddresses.stored(home, vip), log);
+        var resolved = new HashMap<>(ResolvedAddresses.stored(home, vip));
+        resolved.values().removeAll(new LeavingAddresses(home.home()).all());
+        return new VirtualAddresses(vip, resolved, log);
     }
 
     /**

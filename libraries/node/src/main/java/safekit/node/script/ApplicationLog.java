@@ -45,6 +45,7 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment, b
 
     private static final int MAX_LINE_LENGTH = 4000;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration SCRIPT_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_BYTES = 256 << 10;
     private static final int MAX_JOURNAL_LINES = 2000;
     private static final int FILES_PER_PATTERN = 3;
@@ -189,7 +190,12 @@ public record ApplicationLog(ModuleHome home, Map<String, String> environment, b
 
     private String fromScript(Instant since, int count) throws IOException {
         List<String> lines =
-                QueryScript.run(home, environment, SCRIPT, "" + Math.min(count, MAX_JOURNAL_LINES))
+                QueryScript.run(
+                                home,
+                                environment,
+                                SCRIPT,
+                                SCRIPT_TIMEOUT,
+                                "" + Math.min(count, MAX_JOURNAL_LINES))
                         .lines()
                         .toList();
         List<String> wanted =

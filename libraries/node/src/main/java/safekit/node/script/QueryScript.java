@@ -12,7 +12,6 @@ import safekit.node.home.ModuleHome;
 
 /** Runs a module's script that only reads something from the application. */
 public final class QueryScript {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_BYTES = 4 << 20;
 
     private QueryScript() {}
@@ -23,7 +22,11 @@ public final class QueryScript {
      * @throws IOException if it is missing, fails, or exceeds the limits
      */
     public static String run(
-            ModuleHome module, Map<String, String> environment, String name, String... arguments)
+            ModuleHome module,
+            Map<String, String> environment,
+            String name,
+            Duration timeout,
+            String... arguments)
             throws IOException {
         Path script = Scripts.find(module.userBin(), name);
         if (script == null) {
@@ -36,11 +39,11 @@ public final class QueryScript {
                         .environment(environment)
                         .withoutOomProtection()
                         .killAfterBytes(MAX_BYTES)
-                        .run(TIMEOUT);
+                        .run(timeout);
         if (result.killed()) {
             throw new IOException(
                     "the script %s has exceeded %d s or %d MiB of output"
-                            .formatted(name, TIMEOUT.toSeconds(), MAX_BYTES >> 20));
+                            .formatted(name, timeout.toSeconds(), MAX_BYTES >> 20));
         }
         if (!result.succeeded()) {
             List<String> errors =

@@ -291,14 +291,14 @@ final class ModuleParts {
      * @return the configuration with all checkers
      */
     ModuleConfig reconfigure(ModuleConfig next) {
-        boolean hasOtherPorts = !config.kind().checkedPorts().equals(next.kind().checkedPorts());
+        boolean hasOtherValues = !config.kind().liveValues().equals(next.kind().liveValues());
         config = GeneratedCheckers.keep(config, next);
         maxLoop.reconfigure(config.service());
         if (config.service().boot() != BootSetting.IGNORE) {
             board.set("usersetting.boot", config.service().boot().word(), "safekit");
         }
         scripts.reconfigure(config.user());
-        checkers.reconfigure(config.checkers(), scriptChanges.take() || hasOtherPorts);
+        checkers.reconfigure(config.checkers(), scriptChanges.take() || hasOtherValues);
         processes.reconfigure(config);
         windows.show();
         updateSoon();

@@ -87,12 +87,12 @@ final class Features {
                 daemon.add(new EncryptionFeature(context, board, local.conditions()))::risks);
         health.addRisks(comparisons::leftBehind);
         health.addRisks(cluster::risks);
-        var status =
-                daemon.add(new MonitoringFeature(context, board, boots, local, records)).status();
+        var monitoring = daemon.add(new MonitoringFeature(context, board, boots, local, records));
+        var status = monitoring.status();
         daemon.add(new DrillFeature(context, board, boots, records, status, health));
         daemon.add(new ReleaseFeature(context));
         var drain = daemon.add(new MaintenanceFeature(context, board, boots, local)).drain();
-        var metrics = new ArrayList<Consumer<Samples>>();
+        var metrics = new ArrayList<Consumer<Samples>>(List.of(monitoring.metrics()));
         daemon.add(
                 new MetricsFeature(
                         processes, local, status, events, health.monitor(), drain, metrics));

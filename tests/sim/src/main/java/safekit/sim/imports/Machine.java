@@ -18,6 +18,10 @@ final class Machine {
     private boolean hasConditions;
     boolean isCommitted;
 
+    // Whether it has its address now, and gets it at its next boot.
+    boolean hasAddress = true;
+    boolean configuresAddress = true;
+
     long clock;
     long fileTime;
     private boolean isPageDirty;
@@ -35,6 +39,8 @@ final class Machine {
         copy.isConfirmed = isConfirmed;
         copy.hasConditions = hasConditions;
         copy.isCommitted = isCommitted;
+        copy.hasAddress = hasAddress;
+        copy.configuresAddress = configuresAddress;
         copy.clock = clock;
         copy.fileTime = fileTime;
         copy.isPageDirty = isPageDirty;
@@ -49,6 +55,8 @@ final class Machine {
                 isConfirmed,
                 hasConditions,
                 isCommitted,
+                hasAddress,
+                configuresAddress,
                 clock,
                 fileTime,
                 isPageDirty);
@@ -76,6 +84,7 @@ final class Machine {
         isHeld = false;
         isConfirmed = false;
         isPageDirty = false;
+        hasAddress = configuresAddress;
         unitsRun = !(isCommitted && hasConditions);
     }
 
@@ -88,6 +97,17 @@ final class Machine {
     boolean stop() {
         unitsRun &= !isHeld;
         return isHeld;
+    }
+
+    boolean withdrawAddress() {
+        hasAddress &= !isHeld;
+        return isHeld;
+    }
+
+    /** An interruption can leave the files changed and the address in place. */
+    void giveUpAddress(boolean isInterrupted) {
+        configuresAddress = false;
+        hasAddress &= isInterrupted;
     }
 
     boolean confirm() {
@@ -106,6 +126,7 @@ final class Machine {
         if (isHeld && !isCommitted) {
             hasConditions = keepsConditions;
             unitsRun = true;
+            hasAddress = configuresAddress;
         }
         isHeld = false;
         isConfirmed = false;

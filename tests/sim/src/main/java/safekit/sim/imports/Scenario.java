@@ -9,6 +9,8 @@ public enum Scenario {
     LOCAL_SERVER_AND_BROKEN_MODULE(Place.LOCAL),
     /** The directory has the image of an earlier module. */
     LOCAL_SERVER_AND_EARLIER_IMAGE(Place.LOCAL),
+    /** The module cannot start while its node has the address as its own. */
+    LOCAL_SERVER_AT_ITS_ADDRESS(Place.SHARED_ADDRESS),
     /** The machine can be powered on again at any time. */
     SERVER_OVER_SSH(Place.REMOTE),
     /** The module cannot start while the machine is on, because that has the virtual IP address. */

@@ -150,6 +150,7 @@ final class World {
     /** Whether the source serves its clients, and nothing is about to change that. */
     boolean sourceServes() {
         return source.runs()
+                && source.hasAddress
                 && !source.isHeld
                 && !(scenario.place == Place.SHARED_DIRECTORIES && protectsDirectories)
                 && (module == Module.REMOVED || isIdle())
@@ -288,7 +289,7 @@ final class World {
                 hasEarlierImage = false;
             }
             case CLOSE_IMAGE -> unmountImage();
-            case TRIM_IMAGE, TRY_COPY, ADAPT_COPY, START_MODULE -> {}
+            case TRIM_IMAGE, REHEARSE, ADAPT_COPY, START_MODULE -> {}
             default -> {
                 return isConnected && source.isOn ? performOnSource(state, outcome) : FAILED;
             }
@@ -314,6 +315,11 @@ final class World {
                 yield DONE;
             }
             case STOP_SOURCE -> source.stop() ? DONE : FAILED;
+            case WITHDRAW_ADDRESS -> source.withdrawAddress() ? DONE : FAILED;
+            case GIVE_UP_ADDRESS -> {
+                source.giveUpAddress(outcome == Outcome.IS_INTERRUPTED);
+                yield DONE;
+            }
             case CONFIRM -> source.confirm() ? DONE : FAILED;
             case COMMIT -> source.commit() ? new Event.Retired() : FAILED;
             case SETTLE -> {
@@ -351,7 +357,9 @@ final class World {
     }
 
     private boolean promote() {
-        if (scenario == Scenario.LOCAL_SERVER_AND_BROKEN_MODULE) {
+        if (scenario == Scenario.LOCAL_SERVER_AND_BROKEN_MODULE
+                || (scenario.place == Place.SHARED_ADDRESS
+                        && (source.hasAddress || source.configuresAddress))) {
             module = Module.STOPPED;
         } else if (peerHasRun) {
             image = Copy.EMPTY; // It joins the peer as its secondary.

@@ -105,7 +105,9 @@ public final class MacroChange {
                 return name
                         + " cannot move: that needs a replicated directory without an image, and a new absolute path";
             }
-            if (parameter != null && parameter.type() == TemplateParameter.Type.SIZE) {
+            if (parameter != null
+                    && parameter.type() == TemplateParameter.Type.SIZE
+                    && !name.equals(User.MEMORY)) {
                 return name + " applies only to a new image: use safekit image grow";
             }
             String reason = parameter == null ? null : parameter.reject(each.getValue());
@@ -125,9 +127,8 @@ public final class MacroChange {
         return !changed.keySet().stream()
                 .allMatch(name ->
                         switch (name) {
-                            case User.PORTS -> config.kind().checksPorts();
                             case User.SERVICES, User.HELPERS -> selectsServices;
-                            default -> false;
+                            default -> config.kind().follows(name);
                         });
     }
 

@@ -167,7 +167,7 @@ public final class TemplateValues {
 
     /**
      * Writes the values into userconfig.xml, except those that have an option of their own. A
-     * parameter that the setup script has added becomes a variable of the scripts.
+     * parameter that the setup script has added becomes a variable, unless it has a macro.
      */
     public String fill(String userconfig) {
         String xml = userconfig;
@@ -193,7 +193,8 @@ public final class TemplateValues {
                                         xml, isMacro ? "%" + each.name() + "%" : path);
                     }
                 }
-            } else if (!declaration.parameters().contains(each)) {
+            } else if (!declaration.parameters().contains(each)
+                    && !macros.containsKey(each.name())) {
                 xml = FilledTemplate.withVariable(xml, each.name(), value);
             }
         }

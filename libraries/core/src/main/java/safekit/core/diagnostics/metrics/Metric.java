@@ -75,6 +75,10 @@ public enum Metric {
     HEARTBEAT_UP(GAUGE, "Whether heartbeats arrive on this network.", "module", "heartbeat"),
     VIRTUAL_IP_ASSIGNED(
             GAUGE, "Whether an interface of this node has the address.", "module", "address"),
+    SERVER_MEMORY_BYTES(GAUGE, "The memory that a whole server uses.", "module"),
+    SERVER_MEMORY_LIMIT_BYTES(GAUGE, "The memory that a whole server may use.", "module"),
+    SERVER_CPUS(GAUGE, "How many CPUs a whole server keeps busy.", "module"),
+    SERVER_CPU_LIMIT(GAUGE, "How many CPUs a whole server may keep busy.", "module"),
     FARM_SHARE_RATIO(
             GAUGE, "This node's share of a load-balancing group, from 0 to 1.", "module", "group"),
     CHECKER_UP(GAUGE, "Whether the last check of a checker succeeded.", "module", "checker"),

@@ -54,6 +54,7 @@ public enum ProblemCode {
     RECENT_RESTARTS(NOTICE),
     UNIT_FAILED(WARNING, Trait.INNER),
     CONTAINER_FAILING(WARNING, Trait.INNER),
+    PORT_LOST(WARNING, Trait.INNER),
     PORT_CLOSED(NOTICE, Trait.INNER),
 
     // Failover

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The output of a module's script {@code report} (docs/manual/templates.md). The application
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
  * @param system the state of a server's systemd; empty for an engine
  * @param containers those that need attention come first
  * @param omitted the number of lines that exceed the limits
+ * @param usage null unless a server reports it
  */
 public record ApplicationReport(
         String system,
@@ -20,7 +22,9 @@ public record ApplicationReport(
         List<ClosedPort> ports,
         List<Container> containers,
         List<Unreplicated> unreplicated,
-        int omitted) {
+        int omitted,
+        List<LostPort> lost,
+        @Nullable Usage usage) {
     static final int MAX_PER_KIND = 200;
 
     /** Longer than any name of a unit. */
@@ -38,6 +42,22 @@ public record ApplicationReport(
      * @param unit the unit or container that was stopped; may be empty
      */
     public record ClosedPort(int port, String unit) {}
+
+    /**
+     * A port that a service of the server used to have.
+     *
+     * @param port such as udp:53
+     */
+    public record LostPort(String port, String unit) {}
+
+    /**
+     * What a server takes of its node. A limit is 0 if there is none.
+     *
+     * @param memoryBytes 0 if the node's kernel does not count it
+     * @param milliCpus in thousandths of one CPU, since the previous report
+     */
+    public record Usage(
+            long memoryBytes, long memoryLimitBytes, long milliCpus, long milliCpuLimit) {}
 
     /**
      * A container of the engine.
@@ -66,6 +86,10 @@ public record ApplicationReport(
     private record Line(List<String> fields) {
         String field(int index) {
             return index < fields.size() ? clean(fields.get(index)) : "";
+        }
+
+        long number(int index) {
+            return field(index).matches("\\d{1,18}") ? Long.parseLong(field(index)) : 0;
         }
     }
 
@@ -117,7 +141,25 @@ public record ApplicationReport(
                 limited(paths),
                 Stream.of(units, ports, containers, paths)
                         .mapToInt(each -> Math.max(0, each.size() - MAX_PER_KIND))
-                        .sum());
+                        .sum(),
+                limited(
+                        read(
+                                lines,
+                                "lost",
+                                ".+",
+                                line -> new LostPort(line.field(1), line.field(2)))),
+                read(lines, "usage", "\\d+", ApplicationReport::usage).stream()
+                        .findFirst()
+                        .orElse(null));
+    }
+
+    private static Usage usage(Line line) {
+        return new Usage(line.number(1), line.number(2), line.number(3), line.number(4));
+    }
+
+    /** Whether the server runs, but not all of its services do. */
+    public boolean hasPartlyFailed() {
+        return !system.isEmpty() && !(units.isEmpty() && lost.isEmpty());
     }
 
     /**

@@ -16,6 +16,7 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.ApplicationReport.ClosedPort;
 import safekit.core.diagnostics.status.ApplicationReport.Container;
+import safekit.core.diagnostics.status.ApplicationReport.LostPort;
 import safekit.core.diagnostics.status.ApplicationReport.Unit;
 import safekit.core.diagnostics.status.ApplicationReport.Unreplicated;
 import safekit.core.replication.coverage.Coverage;
@@ -34,8 +35,12 @@ public record ReportProblems(
     public List<Problem> of(ApplicationReport report) {
         return Stream.of(
                         report.units().stream()
-                                .filter(unit -> unit.state().equals("failed"))
+                                .filter(unit -> unit.state().matches("failed|restarting"))
                                 .map(this::failed)
+                                .toList(),
+                        report.lost().stream()
+                                .filter(port -> !isExplained(port, report))
+                                .map(this::lost)
                                 .toList(),
                         report.containers().stream()
                                 .filter(Container::needsAttention)
@@ -71,6 +76,11 @@ public record ReportProblems(
                 .here()
                 .about(unit.name())
                 .with(
+                        "state",
+                        unit.state().equals("failed")
+                                ? phrase("report.failed")
+                                : phrase("report.restarting"))
+                .with(
                         "description",
                         unit.description().isEmpty()
                                 ? Text.empty()
@@ -81,6 +91,26 @@ public record ReportProblems(
                                 systemctl("status", unit.name()),
                                 systemctl("restart", unit.name()).when("when.fixed"),
                                 systemctl("reset-failed", unit.name()).when("when.unitUnneeded")));
+    }
+
+    private static boolean isExplained(LostPort port, ApplicationReport report) {
+        return Stream.concat(
+                        report.units().stream().map(Unit::name),
+                        report.ports().stream().map(ClosedPort::unit))
+                .anyMatch(port.unit()::equals);
+    }
+
+    private Problem lost(LostPort port) {
+        return ProblemCode.PORT_LOST
+                .here()
+                .about(port.port())
+                .with("unit", port.unit())
+                .fixedBy(
+                        ifVerbatim(
+                                port.unit(),
+                                systemctl("status", port.unit()),
+                                systemctl("restart", port.unit()).when("when.fixed"),
+                                systemctl("disable --now", port.unit()).when("when.unitUnneeded")));
     }
 
     private Problem unhealthy(Container container) {

@@ -194,7 +194,7 @@ class HealthCheckTest {
                         "db",
                         true,
                         true,
-                        new ApplicationKind.SelfContained(Optional.empty(), List.of()),
+                        new ApplicationKind.SelfContained(Optional.empty(), List.of(), List.of()),
                         2,
                         Examples.DB.protection(),
                         List.of(),

@@ -36,7 +36,26 @@ class ApplicationReportTest {
                                 "later|x\n\nunit\nport|http\nport|99999999999\nunreplicated|relative\nsystem|degraded|more"))
                 .isEqualTo(
                         new ApplicationReport(
-                                "degraded", List.of(), List.of(), List.of(), List.of(), 0));
+                                "degraded",
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                0,
+                                List.of(),
+                                null));
+    }
+
+    @Test
+    void a_crash_loop_and_a_lost_port_are_partial_failures_that_count_once() {
+        String output =
+                "system|running\nunit|a.service|restarting|A\nlost|tcp:1|a.service\nlost|udp:53|b.service";
+        assertThat(parse(output).hasPartlyFailed()).isTrue();
+        assertThat(problems(output))
+                .extracting(each -> each.code() + " " + each.subject().item())
+                .containsExactly("UNIT_FAILED a.service", "PORT_LOST udp:53");
+        assertThat(parse("usage|5|6|x|2000").usage())
+                .isEqualTo(new ApplicationReport.Usage(5, 6, 0, 2000));
     }
 
     @Test

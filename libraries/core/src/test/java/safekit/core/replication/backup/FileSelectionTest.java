@@ -16,7 +16,7 @@ class FileSelectionTest {
                 List.of("/srv/image"),
                 selfContained
                         ? new ApplicationKind.SelfContained(
-                                Optional.of("/srv/image/root"), List.of())
+                                Optional.of("/srv/image/root"), List.of(), List.of())
                         : new ApplicationKind.Native());
     }
 

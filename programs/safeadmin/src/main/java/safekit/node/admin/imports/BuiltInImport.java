@@ -19,12 +19,14 @@ import safekit.core.imports.ImportSettings;
 import safekit.linux.clock.BootId;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.mount.MountTable;
+import safekit.node.admin.platform.DaemonContext;
+import safekit.node.admin.platform.operation.Call;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.Reporter;
 import safekit.node.script.Scripts;
 
 /** The import of a module from server.safe or docker.safe. It runs one task at a time. */
-record BuiltInImport(ModuleHome module, ModuleConfig config, ImportKind kind, Turns turns)
+record BuiltInImport(
+        ModuleHome module, ModuleConfig config, ImportKind kind, Turns turns, DaemonContext context)
         implements ModuleImport {
     /** The lock of a module's tasks. */
     static final class Turns {
@@ -33,25 +35,24 @@ record BuiltInImport(ModuleHome module, ModuleConfig config, ImportKind kind, Tu
     }
 
     @Override
-    public void copy(@Nullable String adoptedAddress, Reporter reporter)
-            throws IOException, CommandFailed {
+    public void copy(@Nullable String adoptedAddress, Call call) throws IOException, CommandFailed {
         var record = ImportRecord.begin(UUID.randomUUID().toString(), adoptedAddress);
         synchronized (turns) {
-            boolean _ = run(Task.COPY, record, reporter);
+            boolean _ = run(Task.COPY, record, call);
         }
     }
 
     @Override
-    public void cutOver(Reporter reporter) throws IOException, CommandFailed {
+    public void cutOver(Call call) throws IOException, CommandFailed {
         synchronized (turns) {
             turns.start = Deadline.after(Duration.ZERO);
-            boolean _ = run(Task.CUTOVER, record(), reporter);
+            boolean _ = run(Task.CUTOVER, record(), call);
             turns.start = Deadline.after(ImportRun.LEASE);
         }
     }
 
     /** Marks the image as complete, unless the source cannot be retired. */
-    void commit(Reporter reporter) throws IOException, CommandFailed {
+    void commit(Call call) throws IOException, CommandFailed {
         if (MountTable.read().image(Path.of(settings().directory())) == null) {
             throw new CommandFailed(
                             Code.CONFLICT,
@@ -61,7 +62,7 @@ record BuiltInImport(ModuleHome module, ModuleConfig config, ImportKind kind, Tu
                             "safekit module start -m " + module.name());
         }
         synchronized (turns) {
-            boolean _ = run(Task.COMMIT, record(), reporter);
+            boolean _ = run(Task.COMMIT, record(), call);
         }
     }
 
@@ -71,9 +72,9 @@ record BuiltInImport(ModuleHome module, ModuleConfig config, ImportKind kind, Tu
     }
 
     /** Returns whether the caller must start the module. */
-    boolean resume(Reporter reporter) throws IOException, CommandFailed {
+    boolean resume(Call call) throws IOException, CommandFailed {
         synchronized (turns) {
-            return needsResuming() && run(Task.RESUME, record(), reporter);
+            return needsResuming() && run(Task.RESUME, record(), call);
         }
     }
 
@@ -104,14 +105,17 @@ record BuiltInImport(ModuleHome module, ModuleConfig config, ImportKind kind, Tu
         return new ImportSettings(Scripts.environment(module, config.user()));
     }
 
-    private Place place() {
+    private Place place(ImportRecord record) {
         if (settings().isRemote()) {
             return Place.REMOTE;
+        }
+        if (record.adoptedAddress() != null) {
+            return Place.SHARED_ADDRESS;
         }
         return config.directories().size() > 1 ? Place.SHARED_DIRECTORIES : Place.LOCAL;
     }
 
-    private boolean run(Task task, @Nullable ImportRecord record, Reporter reporter)
+    private boolean run(Task task, @Nullable ImportRecord record, Call call)
             throws IOException, CommandFailed {
         if (record == null) {
             return false;
@@ -124,9 +128,10 @@ record BuiltInImport(ModuleHome module, ModuleConfig config, ImportKind kind, Tu
                                     .formatted(module.name()))
                     .advise("first run %s", "safekit module update --undo -m " + module.name());
         }
-        var setting = new Import.Setting(place(), BootId.read(), Set.of());
+        var setting = new Import.Setting(place(record), BootId.read(), Set.of());
         Source source = Source.of(kind, module.home(), settings());
-        return new ImportRun(module, source, settings(), reporter)
+        return new ImportRun(
+                        module, source, settings(), new Surroundings(context, call, module.name()))
                 .run(Import.begin(task, setting, record));
     }
 }

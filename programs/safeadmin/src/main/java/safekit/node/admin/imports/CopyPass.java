@@ -26,6 +26,9 @@ record CopyPass(
     private static final String CHANGED = "import/changed";
     private static final long NEARLY_FULL = 256 << 20;
 
+    /** Before version 3.5.3, rsync can stall if a file with hard links vanishes. */
+    private static final Duration STALL = Duration.ofMinutes(5);
+
     private static final List<String> RSYNC =
             List.of(
                     "rsync",
@@ -45,28 +48,33 @@ record CopyPass(
                     "--filter=-x btrfs.*",
                     "--exclude-from=" + EXCLUDES);
 
-    /** On return, the copy is on the disk. */
-    void run(Import.Pass pass) throws IOException, CommandFailed {
+    /** On return, the copy is on the disk. Returns the errors that a live pass has tolerated. */
+    List<String> run(Import.Pass pass) throws IOException, CommandFailed {
         Files.writeString(
                 image.file(EXCLUDES), CopyList.text(patterns().map("- "::concat).toList()));
         Long since = pass.since();
         if (since != null) {
             listChanges(since);
-            rsync(
-                    List.of(
-                            "--ignore-times",
-                            "--ignore-missing-args",
-                            "--force",
-                            "--from0",
-                            "--files-from=" + CHANGED),
-                    List.of("/"));
+            var _ =
+                    rsync(
+                            List.of(
+                                    "--ignore-times",
+                                    "--ignore-missing-args",
+                                    "--force",
+                                    "--from0",
+                                    "--files-from=" + CHANGED),
+                            List.of("/"));
         }
-        rsync(
-                pass.copiesAll() ? List.of("--delete", "--ignore-times") : List.of("--delete"),
-                list.paths());
+        RsyncExit exit =
+                rsync(
+                        pass.copiesAll()
+                                ? List.of("--delete", "--ignore-times")
+                                : List.of("--delete"),
+                        list.paths());
         Files.delete(image.file(EXCLUDES));
         Files.deleteIfExists(image.file(CHANGED));
         image.sync();
+        return exit.lastingErrors();
     }
 
     /** Neither the image itself nor the source's block may get into the copy. */
@@ -89,7 +97,8 @@ record CopyPass(
         image.require("the changed files of %s cannot be listed".formatted(host.name()), command);
     }
 
-    private void rsync(List<String> options, List<String> paths) throws IOException, CommandFailed {
+    private RsyncExit rsync(List<String> options, List<String> paths)
+            throws IOException, CommandFailed {
         var command = new ArrayList<>(RSYNC);
         command.addAll(options);
         SshLogin login = host.login();
@@ -98,10 +107,20 @@ record CopyPass(
         }
         paths.forEach(each -> command.add(login == null ? each : login.rsyncPath(each)));
         command.add("root/");
-        OpenImage.Outcome outcome = image.run(command, Duration.ZERO);
+        OpenImage.Outcome outcome = image.run(command, STALL);
+        if (outcome.code() < 0) {
+            outcome = image.run(command, STALL);
+        }
         int code = outcome.code();
-        if (new RsyncExit(code, outcome.output()).isSuccess(isLive)) {
-            return;
+        var exit = new RsyncExit(code, outcome.output());
+        if (exit.isSuccess(isLive)) {
+            return exit;
+        }
+        if (code < 0) {
+            throw new CommandFailed(Code.TIMEOUT, "rsync cannot copy " + host.name())
+                    .because(
+                            "it has made no progress twice, for %d minutes"
+                                    .formatted(STALL.toMinutes()));
         }
         if (image.space().freeBytes() < NEARLY_FULL || outcome.output().contains("No space left")) {
             throw new CommandFailed(

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.api.CommandFailed;
@@ -19,11 +20,13 @@ import safekit.core.config.module.replication.Image;
 import safekit.core.imports.Amount;
 import safekit.core.imports.CopyList;
 import safekit.core.imports.DockerEngine;
+import safekit.core.imports.DockerHost;
 import safekit.core.imports.DockerObjects;
 import safekit.core.imports.DockerPaths;
 import safekit.core.imports.DockerPlan;
 import safekit.core.imports.ImportPlan;
 import safekit.core.imports.ImportSettings;
+import safekit.core.imports.Rehearsal;
 import safekit.core.imports.ServerFacts;
 import safekit.linux.file.DurableFile;
 import safekit.linux.mount.MountTable;
@@ -33,10 +36,30 @@ import safekit.node.cluster.OwnNode;
 import safekit.node.home.Home;
 
 /** This node's Docker engine. */
-record DockerSource(Home home, Path scripts, ImportSettings settings) implements Source {
+final class DockerSource implements Source {
+    /**
+     * Docker does not sync all of its files. Without delayed allocation, ext4 writes their data
+     * before the rename that completes them, so a power loss does not leave them empty. The option
+     * stays in the superblock.
+     */
+    static final List<String> NO_DELAYED_ALLOCATION =
+            List.of("tune2fs", "-o", "nodelalloc", Image.FILE);
+
     private static final Duration MEASURE_TIMEOUT = Duration.ofMinutes(5);
     private static final int CONNECT_MILLIS = 3000;
     private static final int MAX_CHECKED_PORTS = 50;
+
+    private final Home home;
+    private final Path scripts;
+    private final ImportSettings settings;
+    private Map<String, String> notes = Map.of();
+    private List<Rehearsal.Item> inventory = List.of();
+
+    DockerSource(Home home, Path scripts, ImportSettings settings) {
+        this.home = home;
+        this.scripts = scripts;
+        this.settings = settings;
+    }
 
     /** What the proposals need, apart from the answers. */
     private record Survey(
@@ -173,7 +196,8 @@ record DockerSource(Home home, Path scripts, ImportSettings settings) implements
         List<String> stores = DockerClient.stores(info);
         DockerObjects objects = DockerClient.objects();
         DockerPaths paths = used(objects, stores, settings.directory()).paths();
-        return new DockerPlan(engine(info, stores), objects, paths, settings)
+        var host = new DockerHost(inventory(), DockerClient.dependentUnits(), jobs());
+        return new DockerPlan(engine(info, stores), host, objects, paths, settings)
                 .describe(
                         NodeTools.destination(home, settings.directory()),
                         measure(DockerPlan.copied(stores, paths)));
@@ -214,8 +238,28 @@ record DockerSource(Home home, Path scripts, ImportSettings settings) implements
                         .map(each -> each.address().toString())
                         .toList(),
                 otherNamespaces(),
-                DockerClient.dependentUnits(),
                 NodeTools.run("pgrep", "-x", "rootlesskit").succeeded());
+    }
+
+    /** The files of cron and systemd that run Docker's commands, or renew certificates. */
+    private static List<String> jobs() throws IOException {
+        // It also fails for a directory that does not exist.
+        return NodeTools.run(
+                        "grep",
+                        "-rlsE",
+                        "--exclude=docker.*",
+                        "--exclude=safekit-*",
+                        "^[^#]*\\b(docker(-compose)? +[a-z-]|certbot )",
+                        "/etc/crontab",
+                        "/etc/cron.d",
+                        "/etc/cron.hourly",
+                        "/etc/cron.daily",
+                        "/etc/cron.weekly",
+                        "/var/spool/cron",
+                        "/etc/systemd/system")
+                .output()
+                .lines()
+                .toList();
     }
 
     /** Empty if the file does not exist. */
@@ -281,12 +325,23 @@ record DockerSource(Home home, Path scripts, ImportSettings settings) implements
         List<String> stores = DockerClient.stores(DockerClient.info());
         Used used = used(DockerClient.objects(), stores, settings.directory());
         List<String> paths = DockerPlan.copied(stores, used.paths());
-        return new CopyList(
-                paths,
-                List.of(),
-                DockerClient.units(),
-                0,
-                Map.of("mounts", CopyList.text(paths), "links", CopyList.text(used.links())));
+        notes = Map.of("mounts", CopyList.text(paths), "links", CopyList.text(used.links()));
+        inventory = inventory();
+        return new CopyList(paths, List.of(), DockerClient.units(), 0);
+    }
+
+    private List<Rehearsal.Item> inventory() throws IOException, CommandFailed {
+        return Rehearsal.Item.parse(host().run("inventory", List.of("all")));
+    }
+
+    @Override
+    public void adapt(OpenImage image) throws IOException {
+        image.write(notes);
+    }
+
+    @Override
+    public Rehearsal rehearsal() {
+        return Rehearsal.of(inventory, DockerHost::belongsToEngine, Set.of());
     }
 
     @Override
@@ -294,14 +349,9 @@ record DockerSource(Home home, Path scripts, ImportSettings settings) implements
         return false;
     }
 
-    /**
-     * Docker does not sync all of its files. Without delayed allocation, ext4 writes their data
-     * before the rename that completes them, so a power loss does not leave them empty. The option
-     * stays in the superblock.
-     */
     @Override
     public List<String> commandAfterUnmount() {
-        return List.of("tune2fs", "-o", "nodelalloc", Image.FILE);
+        return NO_DELAYED_ALLOCATION;
     }
 
     /**

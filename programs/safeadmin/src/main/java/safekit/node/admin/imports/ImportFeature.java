@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +16,17 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.ImportOperations;
+import safekit.api.catalog.ModuleOperations;
 import safekit.api.catalog.ReplicationOperations;
 import safekit.api.control.ControlPlan;
+import safekit.api.init.MacAdmission;
 import safekit.api.job.JobSummary;
 import safekit.core.base.ModuleState;
 import safekit.core.config.Finding;
 import safekit.core.config.IpAddress;
 import safekit.core.config.init.TemplateDeclaration.ImportKind;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.address.AddressConfig;
 import safekit.core.config.module.application.ApplicationKind.Hook;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.replication.Image;
@@ -86,6 +90,10 @@ public final class ImportFeature implements Feature {
         handlers.addAction(ImportOperations.CUTOVER, this::beforePrimary);
         handlers.addAction(ImportOperations.COMMIT, call -> builtIn(call).commit(call));
         handlers.addAction(ImportOperations.RESUME, this::resume);
+        handlers.add(
+                ImportOperations.PROBE_MAC,
+                call -> new MacAdmission(MacProbe.reaches(call.get(ImportOperations.TARGETS))));
+        handlers.guard(ModuleOperations.UNINSTALL, this::explainSecondAddress);
         board.addSource("the imports", this::problems);
     }
 
@@ -118,12 +126,41 @@ public final class ImportFeature implements Feature {
     @Override
     public void prepareStart(ModuleHome module, ModuleConfig config)
             throws IOException, CommandFailed {
+        Optional<String> leaving = leavingAddress(config);
+        if (leaving.isPresent()) {
+            throw new CommandFailed(
+                            Code.CONFLICT, "the module %s cannot start".formatted(module.name()))
+                    .because("this node has %s until the cutover".formatted(leaving.get()))
+                    .advise(
+                            "complete the import with %s",
+                            "safekit module start -m " + module.name());
+        }
         if (config.virtualAddresses().isEmpty()
                 && Template.importKindIn(module.active()) == ImportKind.SERVER) {
             throw new CommandFailed(
                             Code.CONFLICT, "the module %s cannot start".formatted(module.name()))
                     .because("its server needs a virtual IP address")
                     .advise("add <vip> to " + module.userconfig());
+        }
+    }
+
+    /** A virtual IP address that is still this node's own. */
+    private Optional<String> leavingAddress(ModuleConfig config) throws IOException {
+        for (AddressConfig each : config.virtualAddresses()) {
+            if (new NodeAddress(context.home()).has(each.address().host())) {
+                return Optional.of(each.address().host());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void explainSecondAddress(Call call) throws IOException, CommandFailed {
+        ModuleConfig config = context.modules().readable(call.module());
+        if (config != null
+                && leavingAddress(config).isPresent()
+                && isPending(context.home().module(call.module()))) {
+            call.warnWithLabel(
+                    "this node keeps the address in NODE_IP beside its own, and the cluster uses it. To remove it, see \"Going back\" in whole-server.md of the manual");
         }
     }
 
@@ -162,7 +199,7 @@ public final class ImportFeature implements Feature {
             return new ImportScript(module, config);
         }
         var own = turns.computeIfAbsent(module.name(), _ -> new BuiltInImport.Turns());
-        return new BuiltInImport(module, config, kind, own);
+        return new BuiltInImport(module, config, kind, own, context);
     }
 
     private BuiltInImport builtIn(Call call) throws IOException, CommandFailed {
@@ -264,9 +301,17 @@ public final class ImportFeature implements Feature {
             ModuleHome module, ControlPlan.Situation known, @Nullable String adoptedAddress)
             throws IOException, CommandFailed {
         String name = module.name();
-        context.supervisor().requireStartable(name, ModuleCommand.AUTOMATIC);
         ModuleConfig config = context.modules().requiredConfig(name);
         var obstacles = new ArrayList<>(List.of(SetupScript.unmet(module, config)));
+        if (adoptedAddress == null || !new NodeAddress(context.home()).has(adoptedAddress)) {
+            context.supervisor().requireStartable(name, ModuleCommand.AUTOMATIC);
+        } else if (leavingAddress(config).isPresent()) {
+            obstacles.add(context.supervisor().startObstacle(name, ModuleCommand.AUTOMATIC));
+        } else {
+            obstacles.add(
+                    "the server must keep the address %s, as init has planned"
+                            .formatted(adoptedAddress));
+        }
         Arbiter arbiter = ProtectionCheck.arbiter(config);
         if (arbiter != null && known.unreachable().contains(arbiter.name())) {
             obstacles.add("the arbiter %s is unreachable".formatted(arbiter.name()));

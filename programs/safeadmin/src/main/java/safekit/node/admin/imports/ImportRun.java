@@ -6,18 +6,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.config.module.replication.Image;
+import safekit.core.diagnostics.message.CommandText;
 import safekit.core.imports.Amount;
 import safekit.core.imports.CopyList;
 import safekit.core.imports.Import;
 import safekit.core.imports.Import.Event;
 import safekit.core.imports.ImportSettings;
 import safekit.core.imports.ImportStep;
+import safekit.core.imports.Rehearsal;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.PeriodicTask;
 import safekit.linux.file.DurableFile;
@@ -45,19 +48,22 @@ final class ImportRun {
     private final Source source;
     private final SourceHost host;
     private final ImportSettings settings;
+    private final Surroundings surroundings;
     private final Reporter reporter;
     private final PeriodicTask renewal =
             new PeriodicTask("lease of an import", RENEWAL, this::renew);
     private @Nullable OpenImage image;
     private @Nullable CopyList list;
+    private List<String> lastErrors = List.of();
     private boolean startsModule;
 
-    ImportRun(ModuleHome module, Source source, ImportSettings settings, Reporter reporter)
+    ImportRun(ModuleHome module, Source source, ImportSettings settings, Surroundings surroundings)
             throws IOException, CommandFailed {
         this.module = module;
         this.source = source;
         this.settings = settings;
-        this.reporter = reporter;
+        this.surroundings = surroundings;
+        reporter = surroundings.call();
         host = source.host();
     }
 
@@ -135,17 +141,26 @@ final class ImportRun {
             case CLOSE_IMAGE -> closeImage();
             case MARK_IMAGE -> DurableFile.write(mark(), "");
             case DISCARD_IMAGE -> discardImage();
-            case SURVEY -> list = source.survey(state.task() == Import.Task.COPY);
+            case SURVEY -> survey(state.task());
             case SYNC_SOURCE -> outcome = syncSource();
             case COPY_RUNNING -> copyRunning(state);
             case COPY_STOPPED -> {
                 reporter.step("Copying the last differences");
                 copy(state, false);
             }
-            case TRY_COPY -> source.tryCopy(image());
             case ADAPT_COPY -> adaptCopy();
+            case REHEARSE -> rehearse();
             case HOLD -> hold(id);
             case STOP_SOURCE -> stopSource();
+            case WITHDRAW_ADDRESS -> {
+                reporter.step(
+                        "Taking the address %s from this node".formatted(settings.virtualIp()));
+                new NodeAddress(module.home()).withdraw(module.name());
+                surroundings.requirePeer();
+            }
+            case GIVE_UP_ADDRESS ->
+                    new NodeAddress(module.home())
+                            .giveUp(module.name(), surroundings.isOnlyModule());
             case CONFIRM -> {
                 renewal.close();
                 String _ = onSource("confirm", List.of());
@@ -212,6 +227,14 @@ final class ImportRun {
         }
     }
 
+    private void survey(Import.Task task) throws IOException, CommandFailed {
+        boolean isFirst = list == null;
+        list = source.survey(task == Import.Task.COPY);
+        if (isFirst && task == Import.Task.CUTOVER) {
+            source.prepareCutover(surroundings);
+        }
+    }
+
     private Event syncSource() throws IOException, CommandFailed {
         String time = onSource("mark", list().paths(), Deadline.UNLIMITED, reporter::isCancelled);
         if (!time.matches("\\d{1,18}")) {
@@ -255,16 +278,57 @@ final class ImportRun {
     }
 
     private void copy(Import state, boolean isLive) throws IOException, CommandFailed {
-        new CopyPass(host, image(), list(), settings, isLive)
-                .run(Objects.requireNonNull(state.pass()));
+        source.unlock(image());
+        List<String> errors =
+                new CopyPass(host, image(), list(), settings, isLive)
+                        .run(Objects.requireNonNull(state.pass()));
+        // The last pass would fail too, while clients wait.
+        List<String> repeated = errors.stream().filter(lastErrors::contains).limit(3).toList();
+        if (!repeated.isEmpty()) {
+            throw new CommandFailed(Code.FAILED, "rsync cannot copy all files of " + host.name())
+                    .because(NodeTools.printable(String.join(" / ", repeated)));
+        }
+        lastErrors = errors;
     }
 
     private void adaptCopy() throws IOException, CommandFailed {
-        for (var note : list().notes().entrySet()) {
-            Files.writeString(image().file("import/" + note.getKey()), note.getValue());
-        }
         source.adapt(image());
+        image().write(Map.of("expected", source.rehearsal().expectedText()));
         image().sync();
+    }
+
+    private void rehearse() throws IOException, CommandFailed {
+        List<String> accepted = settings.accepted();
+        if (Rehearsal.isWaived(accepted)) {
+            return;
+        }
+        reporter.step("Starting the copy in isolation, to compare it with " + host.name());
+        var keys = new ArrayList<>(accepted);
+        var open = new StringBuilder();
+        for (Rehearsal.Difference each : surroundings.rehearse(source.rehearsal())) {
+            String text = NodeTools.printable(each.text());
+            if (Rehearsal.isAccepted(each.key(), accepted)) {
+                reporter.step("Accepted: " + text);
+            } else {
+                keys.add(each.key());
+                open.append("\n  - ").append(text);
+            }
+        }
+        if (!open.isEmpty()) {
+            String accept =
+                    "safekit module set-macro --set %s -m %s"
+                            .formatted(
+                                    CommandText.shellWord("ACCEPT=" + String.join(",", keys)),
+                                    module.name());
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "%s keeps running, because its copy differs from it"
+                                    .formatted(host.name()))
+                    .because(open.toString())
+                    .advise(
+                            "\nCorrect them, or accept them with:\n  %s\nThe rehearsal has no network",
+                            accept);
+        }
     }
 
     private void hold(String id) throws IOException, CommandFailed {

@@ -20,6 +20,7 @@ import safekit.linux.process.Script;
 import safekit.linux.process.ScriptEnd;
 import safekit.linux.process.ScriptOutput;
 import safekit.linux.process.ScriptRunner;
+import safekit.node.admin.platform.operation.Call;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 import safekit.node.script.OrphanedScript;
@@ -49,7 +50,7 @@ final class ImportScript implements ModuleImport {
     }
 
     @Override
-    public void copy(@Nullable String adoptedAddress, Reporter reporter)
+    public void copy(@Nullable String adoptedAddress, Call reporter)
             throws IOException, CommandFailed {
         if (adoptedAddress != null) {
             new ImportFile(module).writeAddressOfScript(adoptedAddress);
@@ -67,7 +68,7 @@ final class ImportScript implements ModuleImport {
     }
 
     @Override
-    public void cutOver(Reporter reporter) throws IOException, CommandFailed {
+    public void cutOver(Call reporter) throws IOException, CommandFailed {
         run("handover", reporter, reporter::isCancelled);
     }
 

@@ -7,12 +7,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.config.module.replication.Image;
 import safekit.core.imports.ImportSettings;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
+import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 import safekit.linux.file.VolumeSpace;
 import safekit.linux.process.RunningScript;
 import safekit.linux.process.Script;
@@ -30,6 +34,7 @@ import safekit.node.script.OrphanedScript;
 final class OpenImage {
     private static final Duration GRACE = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration IDLE_CPU = Duration.ofMillis(20);
     private static final long LONGEST_OUTPUT = 1 << 20;
     private static final String KEEPER = "import-image";
     private static final String COMMAND = "import";
@@ -64,6 +69,13 @@ final class OpenImage {
             };
         }
 
+        Duration cpuTime() {
+            return ProcessHandle.of(script.leader()).stream()
+                    .flatMap(ProcessHandle::descendants)
+                    .flatMap(each -> each.info().totalCpuDuration().stream())
+                    .reduce(Duration.ZERO, Duration::plus);
+        }
+
         void kill() {
             script.kill();
             var _ = end.join();
@@ -94,7 +106,7 @@ final class OpenImage {
                         String.valueOf(Image.bytes(settings.size())),
                         lock(module),
                         String.valueOf(ProcessHandle.current().pid()));
-        Child keeper = start(module, KEEPER, command, Duration.ZERO);
+        Child keeper = start(module, KEEPER, command);
         boolean isOpen = false;
         try {
             while (!keeper.output().endsWith("mounted\n")) {
@@ -128,8 +140,7 @@ final class OpenImage {
         return "/run/safekit-import-%s.lock".formatted(module.name());
     }
 
-    private static Child start(
-            ModuleHome module, String name, List<String> command, Duration timeout)
+    private static Child start(ModuleHome module, String name, List<String> command)
             throws IOException {
         Path log = module.userVar().resolve(name + "-output.log");
         Files.write(log, new byte[0]);
@@ -140,7 +151,7 @@ final class OpenImage {
                         NodeTools.ENVIRONMENT,
                         Path.of("/"),
                         new ScriptOutput.ToFile(log, LONGEST_OUTPUT),
-                        timeout,
+                        Duration.ZERO,
                         GRACE);
         var end = new CompletableFuture<ScriptEnd>();
         OrphanedScript orphan = orphan(module, name);
@@ -162,15 +173,27 @@ final class OpenImage {
         Poll.pause(POLL);
     }
 
-    /** Runs a command in the image's top directory. A timeout of zero is none. */
-    Outcome run(List<String> command, Duration timeout) throws IOException, CommandFailed {
+    /**
+     * Runs a command in the image's top directory.
+     *
+     * @param idleLimit kills it when it has used no CPU for so long; zero for no limit
+     */
+    Outcome run(List<String> command, Duration idleLimit) throws IOException, CommandFailed {
         var words = new ArrayList<>(List.of("nsenter", "--target", keeperId(), "--mount", "--"));
         words.addAll(List.of("flock", "--shared", lock(module), "env", "--chdir=" + directory));
         words.addAll(command);
-        Child child = start(module, COMMAND, words, timeout);
+        Child child = start(module, COMMAND, words);
         try {
-            while (!child.end().isDone()) {
-                pause(reporter);
+            Deadline nextLook = Deadline.after(idleLimit);
+            for (Duration used = Duration.ZERO; !child.end().isDone(); pause(reporter)) {
+                if (!idleLimit.isZero() && nextLook.hasPassed()) {
+                    Duration before = used;
+                    used = child.cpuTime();
+                    if (used.minus(before).abs().compareTo(IDLE_CPU) < 0) {
+                        break;
+                    }
+                    nextLook = Deadline.after(idleLimit);
+                }
             }
         } finally {
             child.kill();
@@ -189,6 +212,15 @@ final class OpenImage {
     /** The path by which safeadmin reaches a file in the image. */
     Path file(String name) throws IOException {
         return Path.of("/proc", keeperId(), "root", directory, name);
+    }
+
+    /** Writes files into its directory import, by their paths there. */
+    void write(Map<String, String> notes) throws IOException {
+        for (var note : notes.entrySet()) {
+            Path file = file("import/" + note.getKey());
+            Files.createDirectories(FileTree.parent(file));
+            DurableFile.write(file, note.getValue());
+        }
     }
 
     VolumeSpace space() throws IOException {

@@ -1,6 +1,7 @@
 package safekit.node.admin.imports;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,28 +11,27 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
+import safekit.core.imports.Adaptation;
 import safekit.core.imports.CopyList;
+import safekit.core.imports.Destination;
 import safekit.core.imports.ImportPlan;
 import safekit.core.imports.ImportSettings;
+import safekit.core.imports.Rehearsal;
 import safekit.core.imports.ServerFacts;
 import safekit.core.imports.ServerFiles;
+import safekit.core.imports.ServerNetwork;
 import safekit.core.imports.ServerPlan;
 import safekit.core.imports.ServerSurvey;
-import safekit.core.imports.ServerUnits;
 import safekit.linux.concurrent.Deadline;
+import safekit.linux.file.FileTree;
+import safekit.node.address.LeavingAddresses;
 import safekit.node.home.Home;
+import safekit.node.setup.ActiveCluster;
 
 /** A whole server: this node, or the machine FROM. */
 final class ServerSource implements Source {
     private static final String IMAGES = "/var/lib/safekit-servers";
     private static final Duration MEASURE_TIMEOUT = Duration.ofMinutes(15);
-    private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(2);
-
-    /** Only the copy's systemd starts, and exits at once. */
-    private static final String BOOT =
-            "env SYSTEMD_SECCOMP=0 SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 systemd-run --quiet --scope --collect --property=Delegate=yes"
-                    + " systemd-nspawn --quiet --directory=root --machine=safekit-import --private-network --keep-unit --register=no"
-                    + " --settings=no --link-journal=no --resolv-conf=off --timezone=off --console=read-only --boot -- systemd.unit=exit.target";
 
     /** In the copy's own root, no link can lead to a file of the node. */
     private static final String ADAPT_IN_COPY =
@@ -40,7 +40,7 @@ final class ServerSource implements Source {
             mount -n --rbind /dev root/dev
             mount -n -t proc proc root/proc
             mount -n -t tmpfs tmpfs root/run
-            cp "$0/adapt" "$0/containers" root/run
+            cp -R "$0/adapt" "$0/addresses" "$0/containers" import/notes root/run
             exec chroot root env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin sh /run/adapt "$@"
             """;
 
@@ -48,6 +48,8 @@ final class ServerSource implements Source {
     private final Path scripts;
     private final ImportSettings settings;
     private @Nullable ServerSurvey surveyed;
+    private ServerFacts locked = ServerFacts.parse("");
+    private boolean hasOwnMac;
 
     ServerSource(Home home, Path scripts, ImportSettings settings) {
         this.home = home;
@@ -85,12 +87,15 @@ final class ServerSource implements Source {
                         .lines()
                         .map(line -> line.replaceFirst("^\\d+ ", ""))
                         .toList();
-        return ServerPlan.of(
-                survey,
-                settings,
-                NodeTools.destination(home, settings.directory()),
-                host.name(),
-                daemons);
+        Destination destination = NodeTools.destination(home, settings.directory());
+        ImportPlan plan = ServerPlan.of(survey, settings, destination, host.name(), daemons);
+        var objections = new ArrayList<>(plan.objections());
+        objections.addAll(new NodeAddress(home).objections(survey.network(settings).moves()));
+        return new ImportPlan(plan.lines(), objections);
+    }
+
+    ServerNetwork network() throws IOException, CommandFailed {
+        return examine(false).network(settings);
     }
 
     private ServerSurvey firstSurvey() throws IOException, CommandFailed {
@@ -118,7 +123,16 @@ final class ServerSource implements Source {
                                 home.safe().toString(),
                                 home.var().toString(),
                                 settings.directory());
-        var facts = ServerFacts.parse(host.run("survey", List.of("facts", ofSafeKit.getFirst())));
+        List<Rehearsal.Item> inventory =
+                Rehearsal.Item.parse(host.run("inventory", List.of("all")));
+        var lines = new ArrayList<String>();
+        lines.add(host.run("survey", List.of("facts", ofSafeKit.getFirst())));
+        inventory.stream()
+                .filter(each -> each.kind().equals("setting"))
+                .forEach(each -> lines.add("setting\t" + each.name()));
+        clusterAddresses().forEach(each -> lines.add("cluster\t" + each));
+        new LeavingAddresses(home).lines().forEach(each -> lines.add("move\t" + each));
+        var facts = ServerFacts.parse(String.join("\n", lines));
 
         List<String> forbidden = resolve(host, ServerFiles.forbidden(facts, ofSafeKit));
         var unwanted = new ArrayList<>(forbidden);
@@ -126,10 +140,24 @@ final class ServerSource implements Source {
         unwanted.addAll(resolve(host, ServerFiles.chosen(settings)));
         var files = ServerFiles.of(facts, unwanted);
         var volumes = new ArrayList<>(List.of("volumes", measures ? "sizes" : "names"));
-        volumes.add(CopyList.text(files.excluded().stream().map(CopyList::asPattern).toList()));
+        volumes.add(patterns(files));
         volumes.addAll(files.local());
         String measured = host.run("survey", volumes, MEASURE_TIMEOUT, () -> false);
-        return new ServerSurvey(facts, files, ServerFacts.parse(measured));
+        return new ServerSurvey(facts, files, ServerFacts.parse(measured), inventory);
+    }
+
+    private static String patterns(ServerFiles files) {
+        return CopyList.text(files.excluded().stream().map(CopyList::asPattern).toList());
+    }
+
+    /** There may be no cluster yet. */
+    private List<String> clusterAddresses() throws IOException {
+        return settings.isRemote() || Files.notExists(home.cluster().resolve("cluster.xml"))
+                ? List.of()
+                : ActiveCluster.resolved(home).lans().stream()
+                        .flatMap(lan -> lan.nodes().stream())
+                        .map(node -> node.ownAddress().host())
+                        .toList();
     }
 
     private static List<String> resolve(SourceHost host, List<String> paths)
@@ -149,16 +177,50 @@ final class ServerSource implements Source {
         String _ = host().run("daemons", List.of("end"), Deadline.UNLIMITED, cancelled);
     }
 
+    private ServerSurvey surveyed() {
+        return Objects.requireNonNull(surveyed);
+    }
+
+    /** A node's network card keeps its MAC address, so a server that comes from it cannot. */
     @Override
-    public void tryCopy(OpenImage image) throws IOException, CommandFailed {
-        image.run(List.of(BOOT.split(" ", -1)), BOOT_TIMEOUT)
-                .require("the copy of %s does not boot in a container".formatted(host().name()));
+    public void prepareCutover(Surroundings surroundings) throws IOException, CommandFailed {
+        var words = new ArrayList<>(List.of("flags", patterns(surveyed().files())));
+        words.addAll(surveyed().copyList(settings).paths());
+        locked =
+                ServerFacts.parse(
+                        host().run(
+                                        "survey",
+                                        words,
+                                        Deadline.UNLIMITED,
+                                        surroundings.call()::isCancelled));
+        ServerNetwork network = surveyed().network(settings);
+        if (network.isKept() && settings.isRemote() && settings.get("MAC").isEmpty()) {
+            hasOwnMac = surroundings.admitsSecondMac(network.probeTargets());
+            surroundings
+                    .call()
+                    .step(
+                            hasOwnMac
+                                    ? "The server keeps its MAC address"
+                                    : "The switch admits one MAC address for each port, so it will see that of the primary");
+        }
+    }
+
+    @Override
+    public void unlock(OpenImage image) throws IOException, CommandFailed {
+        Path flags = image.file("import/notes/flags");
+        if (Files.exists(flags) && Files.size(flags) > 0) {
+            runInCopy(image, "unlock");
+        }
     }
 
     @Override
     public void adapt(OpenImage image) throws IOException, CommandFailed {
-        ServerSurvey survey = Objects.requireNonNull(surveyed);
-        ServerUnits units = survey.units(settings);
+        FileTree.delete(image.file("import/notes"));
+        image.write(new Adaptation(surveyed(), settings).notes(locked, hasOwnMac));
+        runInCopy(image, "all");
+    }
+
+    private void runInCopy(OpenImage image, String action) throws IOException, CommandFailed {
         image.require(
                 "the copy of %s cannot be adapted to a container".formatted(host().name()),
                 List.of(
@@ -170,8 +232,16 @@ final class ServerSource implements Source {
                         "-ec",
                         ADAPT_IN_COPY,
                         scripts.toString(),
-                        String.join("\n", units.names(ServerUnits.Fate.MACHINE)),
-                        String.join("\n", units.names(ServerUnits.Fate.MANUAL)),
-                        String.join("\n", survey.resolver())));
+                        action));
+    }
+
+    @Override
+    public Rehearsal rehearsal() {
+        return new Adaptation(surveyed(), settings).rehearsal();
+    }
+
+    @Override
+    public List<String> commandAfterUnmount() {
+        return surveyed().hasDocker() ? DockerSource.NO_DELAYED_ALLOCATION : List.of();
     }
 }

@@ -10,6 +10,7 @@ import safekit.core.config.init.TemplateDeclaration.ImportKind;
 import safekit.core.imports.CopyList;
 import safekit.core.imports.ImportPlan;
 import safekit.core.imports.ImportSettings;
+import safekit.core.imports.Rehearsal;
 import safekit.node.home.Home;
 
 /** What differs between the import of a server and that of a Docker engine. */
@@ -44,11 +45,17 @@ sealed interface Source permits ServerSource, DockerSource {
     /** Ends what the stopped units have left running. */
     default void stopOthers(BooleanSupplier cancelled) throws IOException, CommandFailed {}
 
-    /** Tests the first copy. The next pass undoes what that changes. */
-    default void tryCopy(OpenImage image) throws IOException, CommandFailed {}
+    /** Finds out what {@link #adapt} needs and a survey does not, while the source runs. */
+    default void prepareCutover(Surroundings surroundings) throws IOException, CommandFailed {}
 
-    /** Changes the last copy according to the last {@link #survey}, while clients wait. */
-    default void adapt(OpenImage image) throws IOException, CommandFailed {}
+    /** Undoes what would keep the next pass from replacing an adapted copy. */
+    default void unlock(OpenImage image) throws IOException, CommandFailed {}
+
+    /** Changes the copy according to the last {@link #survey}. Clients may be waiting. */
+    void adapt(OpenImage image) throws IOException, CommandFailed;
+
+    /** What the source had at the last {@link #survey}. */
+    Rehearsal rehearsal();
 
     /** Runs in the directory of the image's file, after each orderly unmount. */
     default List<String> commandAfterUnmount() {

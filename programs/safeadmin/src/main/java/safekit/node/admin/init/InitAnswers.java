@@ -101,7 +101,9 @@ public record InitAnswers(
     }
 
     String text(String key) {
-        return given.getOrDefault(key, "");
+        boolean isIp = key.equals("ip"); // An import proposes the address of its source.
+        return given.getOrDefault(
+                key, isIp ? template.values().defaultValue(TemplateParameter.VIRTUAL_IP) : "");
     }
 
     String xml() {
@@ -346,7 +348,7 @@ public record InitAnswers(
 
     /** Whether the source of an import has the virtual IP address until its cutover. */
     boolean adoptsAddress() throws CommandFailed {
-        return given.containsKey("ip") && template.values().adopts(virtualAddress());
+        return !text("ip").isEmpty() && template.values().adopts(virtualAddress());
     }
 
     IpAddress virtualAddress() throws CommandFailed {

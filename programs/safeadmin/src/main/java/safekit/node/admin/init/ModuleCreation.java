@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.api.CommandFailed;
@@ -30,11 +31,13 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.core.imports.ServerNetwork;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.arbiter.ArbiterChange;
 import safekit.node.admin.cluster.ClusterFeature;
+import safekit.node.admin.cluster.OwnAddressChange;
 import safekit.node.admin.config.archive.Installation;
 import safekit.node.admin.config.archive.Template;
 import safekit.node.admin.config.delivery.ModuleDelivery;
@@ -176,10 +179,20 @@ public record ModuleCreation(
         new MonitoringQuestions(answers).urlWarnings().forEach(call::warnWithLabel);
         plan.makeIdsEqual();
         List<String> errors;
-        try (NodeSession own = context.client().local(call.caller().user())) {
-            errors = install(own, answers, cluster, call);
-        }
         String module = answers.text("module");
+        var move = new NodeMove(new OwnAddressChange(context, topology, call));
+        try (NodeSession own = context.client().local(call.caller().user())) {
+            Optional<ServerNetwork> network = answers.template().localNetwork();
+            if (network.isPresent()) {
+                move.begin(network.get());
+            }
+            errors = install(own, answers, context.cluster().required(), call);
+        } catch (IOException | CommandFailed failed) {
+            if (!context.modules().isInstalled(module)) {
+                move.undo();
+            }
+            throw failed;
+        }
         new UndecidedFile(context.home().module(module)).write(plan.undecided());
         advise(module, answers.template().imports(), call);
         var monitoring = new MonitoringQuestions(answers);
@@ -237,6 +250,10 @@ public record ModuleCreation(
     private void requireComplete(InitAnswers answers, Call call) throws IOException, CommandFailed {
         List<Question> unanswered = answers.unanswered();
         if (!unanswered.isEmpty()) {
+            // A source that cannot be surveyed has proposed nothing.
+            if (answers.template().imports() && answers.given().containsKey("set.FROM")) {
+                answers.template().check("FROM");
+            }
             Question missing = unanswered.getFirst();
             String option = Question.option(missing.key());
             if (missing.key().equals("directory") && !answers.preparation().templates().isEmpty()) {

@@ -11,6 +11,7 @@ import safekit.api.CommandFailed;
 import safekit.api.catalog.BucketOptions;
 import safekit.api.init.Question;
 import safekit.core.base.BucketUrl;
+import safekit.core.config.IpAddress;
 import safekit.core.config.cluster.Lan;
 import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.module.FilledTemplate;
@@ -19,6 +20,7 @@ import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.network.ProtectionText;
+import safekit.core.imports.ImportSettings;
 import safekit.node.admin.arbiter.WitnessTrial;
 import safekit.node.admin.arbiter.WitnessTrial.Side;
 import safekit.node.admin.config.local.ProtectionCheck;
@@ -221,7 +223,18 @@ record ProtectionQuestions(InitAnswers answers) {
     }
 
     private Side side(String name, NodeSession session, String otherAddress) throws CommandFailed {
-        return new Side(name, session, hasVip() ? answers.virtualIp().print() : otherAddress);
+        return new Side(name, session, hasVip() ? unusedAddress() : otherAddress);
+    }
+
+    /** On the segment of the virtual IP address, which this node may still have as its own. */
+    private String unusedAddress() throws CommandFailed {
+        boolean isSix = answers.virtualAddress().isSix();
+        return new ImportSettings(answers.template().values().environment())
+                .nodeAddresses().stream()
+                        .filter(each -> each.isSix() == isSix)
+                        .map(IpAddress::toString)
+                        .findFirst()
+                        .orElse(answers.virtualIp().print());
     }
 
     private boolean hasVip() {
@@ -230,7 +243,7 @@ record ProtectionQuestions(InitAnswers answers) {
 
     /** Whether the trial knows on which segment to ask. */
     boolean isTestable(Map<String, String> errors) {
-        return !hasVip() || (answers.given().containsKey("ip") && !errors.containsKey("ip"));
+        return !hasVip() || (!answers.text("ip").isEmpty() && !errors.containsKey("ip"));
     }
 
     /** What the plan says about the protection; nothing if the template decides. */

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
@@ -17,6 +18,7 @@ import safekit.core.config.init.TypedAnswers;
 import safekit.core.config.module.FilledTemplate;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Text;
+import safekit.core.imports.ServerNetwork;
 import safekit.node.admin.config.archive.Template;
 import safekit.node.admin.imports.ImportPlanner;
 import safekit.node.admin.platform.DaemonContext;
@@ -199,6 +201,11 @@ public record TemplateQuestions(
     /** What the template's import will do. Fails with its objections. */
     List<String> plan() throws CommandFailed {
         return planner.plan(source, creationEnvironment());
+    }
+
+    /** The network of this node, if its import may take addresses from it. */
+    Optional<ServerNetwork> localNetwork() throws IOException, CommandFailed {
+        return planner.localNetwork(source, creationEnvironment());
     }
 
     /** Prepares the application's data and settings on this node. */

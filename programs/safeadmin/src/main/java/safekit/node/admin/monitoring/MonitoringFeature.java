@@ -1,5 +1,7 @@
 package safekit.node.admin.monitoring;
 
+import java.util.function.Consumer;
+import safekit.core.diagnostics.metrics.Samples;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
 import safekit.node.admin.platform.operation.Handlers;
@@ -35,6 +37,10 @@ public final class MonitoringFeature implements Feature {
 
     public StatusHandlers status() {
         return status;
+    }
+
+    public Consumer<Samples> metrics() {
+        return reports::collect;
     }
 
     @Override

@@ -17,6 +17,8 @@ import safekit.api.monitoring.WorkloadState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.ApplicationKind.Hook;
 import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.diagnostics.metrics.Metric;
+import safekit.core.diagnostics.metrics.Samples;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Severity;
@@ -26,6 +28,7 @@ import safekit.core.diagnostics.status.ReportProblems;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.mount.MountTable;
+import safekit.node.admin.imports.BaselineReport;
 import safekit.node.admin.imports.EngineReport;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.home.ModuleHome;
@@ -43,6 +46,9 @@ final class ReportMonitor implements ProblemBoard.Source {
 
     private static final String SCRIPT = Hook.REPORT.script();
     private static final Duration INTERVAL = Duration.ofSeconds(20);
+
+    /** An overloaded server answers slowly, just when its usage matters. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** A command gets a report of this age, and otherwise waits a moment for a new one. */
     private static final Duration RECENT = Duration.ofSeconds(1);
@@ -92,6 +98,32 @@ final class ReportMonitor implements ProblemBoard.Source {
                 : new WorkloadState(false, null, List.of());
     }
 
+    /** From the last reports, without waiting for new ones. */
+    void collect(Samples samples) {
+        watches.forEach((module, watch) -> {
+            ApplicationReport report = watch.latest.report();
+            ApplicationReport.Usage usage = report == null ? null : report.usage();
+            if (usage != null) {
+                samples.add(Metric.SERVER_CPUS, usage.milliCpus() / 1000.0, module);
+                addIfKnown(
+                        samples, Metric.SERVER_CPU_LIMIT, usage.milliCpuLimit() / 1000.0, module);
+                addIfKnown(
+                        samples, Metric.SERVER_MEMORY_BYTES, (double) usage.memoryBytes(), module);
+                addIfKnown(
+                        samples,
+                        Metric.SERVER_MEMORY_LIMIT_BYTES,
+                        (double) usage.memoryLimitBytes(),
+                        module);
+            }
+        });
+    }
+
+    private static void addIfKnown(Samples samples, Metric metric, double value, String module) {
+        if (value > 0) {
+            samples.add(metric, value, module);
+        }
+    }
+
     /** As of the module's last sign of life, which costs no request. */
     private boolean isActive(String module) {
         String pulse = context.settings().publisher().conditions().getOrDefault(module, "");
@@ -109,6 +141,7 @@ final class ReportMonitor implements ProblemBoard.Source {
     private final class Watch {
         private final ModuleHome module;
         private final EngineReport engine;
+        private final BaselineReport baseline;
         private volatile WorkloadState latest = new WorkloadState(true, null, List.of());
         private volatile List<Problem> problems = List.of();
         private volatile Deadline due = Deadline.after(Duration.ZERO);
@@ -121,6 +154,7 @@ final class ReportMonitor implements ProblemBoard.Source {
         Watch(ModuleHome module) {
             this.module = module;
             engine = new EngineReport(module);
+            baseline = new BaselineReport(module);
         }
 
         /** Rethrows an unexpected failure of the last run, so that the board reports it. */
@@ -159,8 +193,14 @@ final class ReportMonitor implements ProblemBoard.Source {
                 }
                 images = images(config);
                 String output =
-                        QueryScript.run(module, Scripts.environment(module, config.user()), SCRIPT);
-                report = ApplicationReport.parse(output + engine.lines(config));
+                        QueryScript.run(
+                                module,
+                                Scripts.environment(module, config.user()),
+                                SCRIPT,
+                                TIMEOUT);
+                report =
+                        ApplicationReport.parse(
+                                output + engine.lines(config) + baseline.lines(config, output));
                 tolerated = Deadline.after(GRACE);
                 if (!report.stops()) {
                     String node = context.cluster().required().ownNode();

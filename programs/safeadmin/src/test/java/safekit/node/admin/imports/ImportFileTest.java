@@ -78,7 +78,7 @@ class ImportFileTest {
     @Test
     void a_pending_import_copies_all_files_once_and_keeps_its_id() throws IOException {
         assertThat(run(Task.CUTOVER, Place.LOCAL, Map.of())).contains(HOLD);
-        assertThat(passes).extracting(Import.Pass::copiesAll).containsExactly(true, false);
+        assertThat(passes).extracting(Import.Pass::copiesAll).containsExactly(true, false, false);
         assertThat(stored(Place.LOCAL))
                 .isEqualTo(
                         new ImportRecord(

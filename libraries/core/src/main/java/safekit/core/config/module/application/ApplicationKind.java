@@ -17,9 +17,12 @@ public sealed interface ApplicationKind {
      * A whole server or container engine, whose image also has its programs and accounts.
      *
      * @param root empty without an image
+     * @param liveValues those of its variables that need no restart
      */
-    record SelfContained(Optional<String> root, List<String> checkedPorts)
-            implements ApplicationKind {}
+    record SelfContained(Optional<String> root, List<String> checkedPorts, List<String> liveValues)
+            implements ApplicationKind {
+        private static final List<String> LIVE = List.of(User.PORTS, User.MEMORY, "CPUS", "ACCEPT");
+    }
 
     /** An optional script of the module. */
     enum Hook {
@@ -43,7 +46,8 @@ public sealed interface ApplicationKind {
         }
         return new SelfContained(
                 images.stream().findFirst().map(image -> image + "/root"),
-                words(variables, User.PORTS));
+                words(variables, User.PORTS),
+                SelfContained.LIVE.stream().map(name -> variables.getOrDefault(name, "")).toList());
     }
 
     private static List<String> words(Map<String, String> variables, String name) {
@@ -80,9 +84,14 @@ public sealed interface ApplicationKind {
         return this instanceof SelfContained;
     }
 
-    /** Whether a checker follows the variable {@link User#PORTS}, without a restart. */
-    default boolean checksPorts() {
-        return this instanceof SelfContained;
+    /** Whether its checker applies a new value of this variable, without a restart. */
+    default boolean follows(String variable) {
+        return this instanceof SelfContained && SelfContained.LIVE.contains(variable);
+    }
+
+    /** The values that it {@link #follows}. */
+    default List<String> liveValues() {
+        return List.of();
     }
 
     default List<String> checkedPorts() {

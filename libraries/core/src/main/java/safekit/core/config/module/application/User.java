@@ -33,6 +33,9 @@ public record User(
     /** The variable that lists the TCP ports which a self-contained module's checker tests. */
     public static final String PORTS = "PORTS";
 
+    /** The memory limit of a whole server. */
+    public static final String MEMORY = "MEMORY";
+
     /** The ident of a service's checker. Those of its ports add an underscore and the number. */
     public static String ident(String service) {
         return service.replaceFirst("\\.service$", "")
