@@ -197,6 +197,8 @@ test('the module page shows what a server reports, and its journal', async ({ pa
       'system|degraded',
       'unit|logrotate.service|failed|Rotate <b>log</b> files',
       'port|25|postfix.service',
+      'lost|udp:53|named.service',
+      'usage|1073741824|4294967296|250|2000',
       'container|shop-web-1|running|healthy|registry.example.com/shop/web:2.4|shop',
       'container|shop-db-1|running|unhealthy|postgres:16|shop',
       'container|once|exited||busybox|',
@@ -207,6 +209,8 @@ test('the module page shows what a server reports, and its journal', async ({ pa
     timeout: TRANSITION,
   });
   await expect(row('shop-db-1')).toContainText(/unhealthy.*postgres:16.*shop/);
+  await expect(row('udp:53')).toContainText('named.service');
+  await expect(page.getByText('0.25 of 2')).toBeVisible();
   await expect(page.getByText(/\d.* free of \d/)).toBeVisible();
   await review(page, 'module-workload');
   await openTab(page, 'Application log');

@@ -13,6 +13,7 @@ const COLUMNS = {
   units: ['unit', 'state', 'description'],
   containers: ['container', 'state', 'health', 'image', 'project'],
   ports: ['port', 'stopped'],
+  lost: ['port', 'unit'],
   unreplicated: ['path', 'container'],
 } as const;
 
@@ -25,6 +26,7 @@ export function Workload({ active, report, images }: Schema<'WorkloadState'>) {
     <>
       <Facts>
         <Fact term={t('workload.server')}>{report?.system && <State text={report.system} />}</Fact>
+        {report?.usage && <Usage {...report.usage} />}
         {images.map(({ directory, freeBytes, sizeBytes }) => (
           <Fact key={directory} term={t('workload.image')}>
             {' '}
@@ -40,6 +42,27 @@ export function Workload({ active, report, images }: Schema<'WorkloadState'>) {
           <Command text={commandLine('safekit', 'shell', '-m', module)} />
         </div>
       )}
+    </>
+  );
+}
+
+function Usage({
+  memoryBytes,
+  memoryLimitBytes,
+  milliCpus,
+  milliCpuLimit,
+}: Schema<'ApplicationReportUsage'>) {
+  const { t, i18n } = useTranslation('module');
+  const cpus = (thousandths: number) =>
+    (thousandths / 1000).toLocaleString(i18n.language, { maximumFractionDigits: 2 });
+  const share = (format: (value: number) => string, used: number, limit: number) =>
+    limit > 0 ? t('workload.used', { used: format(used), limit: format(limit) }) : format(used);
+  return (
+    <>
+      <Fact term={t('workload.memory')}>
+        {memoryBytes > 0 && share(formatBytes, memoryBytes, memoryLimitBytes)}
+      </Fact>
+      <Fact term={t('workload.cpus')}>{share(cpus, milliCpus, milliCpuLimit)}</Fact>
     </>
   );
 }
@@ -66,6 +89,10 @@ function Report(report: Schema<'ApplicationReport'>) {
         ])}
       />
       <Section kind="ports" rows={ports.map(({ port, unit }) => [port, unit])} />
+      {/* A node of the previous release does not send them. */}
+      {'lost' in report && (
+        <Section kind="lost" rows={report.lost.map(({ port, unit }) => [port, unit])} />
+      )}
       <Section kind="unreplicated" rows={unreplicated.map((each) => [each.path, each.container])} />
       {omitted > 0 && <p>{t('workload.omitted', { count: omitted })}</p>}
     </>
