@@ -175,6 +175,8 @@ class MechanismsTest {
                         "AttributeCalls",
                         // It unmounts a path of root alone, in a private mount namespace.
                         "OpenImage",
+                        // There, "mount" is a kind of difference.
+                        "Rehearsal",
                         // It checks which file losetup has opened.
                         "StoreVolume");
     }
