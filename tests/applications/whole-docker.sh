@@ -6,7 +6,7 @@ vip=10.1.0.126
 docker_packages() { # release
     local cli=''
     [ "$1" = 12 ] || cli=' docker-cli'
-    echo "systemd-container rsync iptables btrfs-progs restic docker.io$cli docker-compose busybox-static redis-server"
+    echo "systemd-container rsync iptables btrfs-progs restic fuse3 docker.io$cli docker-compose busybox-static redis-server"
 }
 equal() { [ "$1" = "$2" ] || fail "expected '$1', but found '$2'"; }
 compose() { logged compose.log on "$1" sh -c 'cd "$0" && docker-compose "$@"' "${@:2}"; } # host, directory, arguments
@@ -65,6 +65,18 @@ services:
       - /var/run/docker.sock:/run/docker.sock
 volumes: {pages: {}}
 END
+    put node1 /etc/systemd/system/site.service <<'END'
+[Unit]
+Requires=docker.service
+After=docker.service
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=sh -c 'cd /opt/site && docker-compose up -d'
+ExecStop=sh -c 'cd /opt/site && docker-compose down'
+[Install]
+WantedBy=multi-user.target
+END
     # Its directory is root's home, and it has no restart policy.
     put node1 /root/docker-compose.yml <<'END'
 version: "2.4"
@@ -83,7 +95,8 @@ start_workload() {
     logged docker.log on node1 systemctl enable --now docker
     make_images
     make_projects
-    for directory in /srv/db /opt/site /root; do compose node1 $directory up -d; done
+    for directory in /srv/db /root; do compose node1 $directory up -d; done
+    logged compose.log on node1 systemctl enable --now site
     logged docker.log on node1 sh -c 'docker run -d --name paused-job --restart always base && docker stop paused-job'
     running node1 >"$work/running"
     equal 4 "$(wc -l <"$work/running")"

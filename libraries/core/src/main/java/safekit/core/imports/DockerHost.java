@@ -2,14 +2,13 @@ package safekit.core.imports;
 
 import java.util.ArrayList;
 import java.util.List;
-import safekit.core.diagnostics.message.CommandText;
 import safekit.core.imports.Rehearsal.Difference;
 import safekit.core.imports.Rehearsal.Item;
 
 /**
  * What a node does for its containers besides running their engine. docker.safe moves none of it.
  *
- * @param dependentUnits the services that stop with Docker, and run a command of their own then
+ * @param dependentUnits the services that could stop or remove containers when they stop
  * @param jobs the files of cron and systemd that work with the containers
  */
 public record DockerHost(List<Item> inventory, List<String> dependentUnits, List<String> jobs) {
@@ -59,6 +58,10 @@ public record DockerHost(List<Item> inventory, List<String> dependentUnits, List
     List<String> describe() {
         var items = new ArrayList<String>();
         hazards().forEach(each -> items.add(each.text()));
+        dependentUnits.forEach(unit ->
+                items.add(
+                        "the unit %s. The module starts and stops its containers instead, so its stop commands no longer run"
+                                .formatted(unit)));
         jobs.forEach(file -> items.add("the job in " + file));
         return items;
     }
@@ -71,15 +74,6 @@ public record DockerHost(List<Item> inventory, List<String> dependentUnits, List
                         "%s. That does not move. %s, or set up the same on the other node and add %s to --set ACCEPT=KEY,KEY"
                                 .formatted(each.text(), ADVICE, each.key()));
             }
-        }
-        for (String unit : dependentUnits) {
-            String directory = CommandText.shellWord("/etc/systemd/system/" + unit + ".d");
-            String command =
-                    "mkdir -p %1$s && printf '[Service]\\nExecStop=\\nExecStopPost=\\n' >%1$s/keep-containers.conf && systemctl disable %2$s"
-                            .formatted(directory, CommandText.shellWord(unit));
-            objections.add(
-                    "%s stops with Docker, and its ExecStop can remove containers, as compose down does. %s, or leave the containers to the module: %s"
-                            .formatted(unit, ADVICE, command));
         }
         return objections;
     }

@@ -22,9 +22,12 @@ public record DockerPaths(List<Use> uses) {
             Pattern.compile(
                     "(?m)^([^ #\\n]{0,3}(services|include|volumes|networks)\"? *:| +services *:\\s*$)");
 
-    /** A key with its value, which can go on in a list on the next lines. */
-    private static final Pattern ENV_FILE =
-            Pattern.compile("(?m)^[^#\\n]*\\benv_file *:(.*(?:\\R *(?:- |required *:).*)*)");
+    /** A key that names files, with its value, which can go on in a list on the next lines. */
+    private static final Pattern FILE_KEY =
+            Pattern.compile(
+                    "(?m)^[^#\\n]*\\b(?:env_file|label_file|file|include) *:(.*(?:\\R *(?:- |required *:|format *:).*)*+)");
+
+    private static final int MAX_PROJECT_FILES = 100;
 
     private static final Pattern NETWORK =
             Pattern.compile("nfs.*|cifs|smb.*|ceph|9p|virtiofs|lustre|gfs2|ocfs2|autofs|fuse\\..*");
@@ -153,8 +156,8 @@ public record DockerPaths(List<Use> uses) {
             if (directory.startsWith("/")
                     && file.matches("\\P{Cc}*\\.ya?ml")
                     && COMPOSE_KEY.matcher(disk.read(file)).find()) {
-                paths.add(file);
-                paths.addAll(environmentFiles(file, disk));
+                paths.addAll(withReferences(file, disk));
+                paths.addAll(existingFiles(environmentFiles(container), directory + "/", disk));
                 if (file.substring(0, file.lastIndexOf('/')).equals(directory)) {
                     paths.addAll(List.of(directory, directory + "/.env"));
                 }
@@ -163,14 +166,34 @@ public record DockerPaths(List<Use> uses) {
         return paths;
     }
 
-    /** Older versions of Compose merge these into their output, and cannot be asked for them. */
-    private static List<String> environmentFiles(String composeFile, Disk disk) {
-        String directory = composeFile.substring(0, composeFile.lastIndexOf('/') + 1);
-        return ENV_FILE.matcher(disk.read(composeFile))
-                .results()
-                .flatMap(found -> Stream.of(found.group(1).split("[\\s,'\"\\[\\]{}]+", -1)))
-                .filter(word -> word.matches("[\\w./-]+"))
-                .map(word -> word.startsWith("/") ? word : directory + word)
+    /** Those of the option {@code --env-file}. An image can set this label too. */
+    private static Stream<String> environmentFiles(DockerObjects.Container container) {
+        String names = container.labels().getOrDefault(COMPOSE + "environment_file", "");
+        return Stream.of(names.split(",", -1)).filter(name -> name.matches(".*\\.env[^/]*"));
+    }
+
+    /** The Compose of Debian 12 and 13 merges such files into its output, and cannot list them. */
+    private static List<String> withReferences(String composeFile, Disk disk) {
+        var files = new ArrayList<>(List.of(composeFile));
+        for (int i = 0; i < files.size() && i < MAX_PROJECT_FILES; i++) {
+            String file = files.get(i);
+            if (file.matches(".*\\.ya?ml")) {
+                Stream<String> words =
+                        FILE_KEY.matcher(disk.read(file))
+                                .results()
+                                .flatMap(found ->
+                                        Stream.of(found.group(1).split("[\\s,'\"\\[\\]{}]+", -1)));
+                existingFiles(words, file.substring(0, file.lastIndexOf('/') + 1), disk).stream()
+                        .filter(each -> !files.contains(each))
+                        .forEachOrdered(files::add);
+            }
+        }
+        return files;
+    }
+
+    private static List<String> existingFiles(Stream<String> names, String directory, Disk disk) {
+        return names.filter(name -> name.matches("[\\w./-]+"))
+                .map(name -> name.startsWith("/") ? name : directory + name)
                 .filter(disk::isTrusted)
                 .map(disk::realPath)
                 .filter(disk::isFile)

@@ -2,6 +2,7 @@ package safekit.core.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,10 @@ class DockerPlanTest {
         @Override
         public String read(String path) {
             if (path.endsWith("indented.yml")) {
-                return "  services:\n    web:\n      env_file:\n        - ../shop.env\n";
+                return "  services:\n    web:\n      env_file:\n        - ../shop.env\n      extends: {file: ../common.yml}\n";
+            }
+            if (path.equals("/srv/common.yml")) {
+                return "include: [common.yml]\nservices:\n  web:\n    env_file: common.env\n";
             }
             return path.endsWith("compose.yml") ? "# A project\nservices:\n" : "  services: none\n";
         }
@@ -166,7 +170,15 @@ class DockerPlanTest {
                                 project("/srv/site", "indented.yml"),
                                 bind("/etc/acme/live/cert.pem")));
         assertThat(paths.paths(Kind.DIRECTORY)).containsExactly("/etc/acme", "/srv/site");
-        assertThat(paths.paths(Kind.FILE)).containsExactly("/srv/shop.env");
+        assertThat(paths.paths(Kind.FILE))
+                .containsExactly("/srv/common.env", "/srv/common.yml", "/srv/shop.env");
+    }
+
+    @Test
+    void a_label_selects_only_environment_files() {
+        var labels = new HashMap<>(project("/srv/site", "compose.yml"));
+        labels.put("com.docker.compose.project.environment_file", "/srv/live.env,/srv/secret.key");
+        assertThat(paths(container(labels)).paths(Kind.FILE)).containsExactly("/srv/live.env");
     }
 
     @Test
@@ -182,14 +194,13 @@ class DockerPlanTest {
                                 """),
                         List.of("shop.service"),
                         List.of("/etc/cron.d/dump"));
-        assertThat(host.describe()).hasSize(3);
+        assertThat(host.describe()).hasSize(4).anyMatch(each -> each.contains("shop.service"));
         assertThat(host.objections(List.of()))
                 .allMatch(each -> each.contains("server.safe"))
                 .satisfiesExactly(
                         each -> assertThat(each).contains("5432"),
-                        each -> assertThat(each).contains("8080", "nginx").doesNotContain("ssh"),
-                        each -> assertThat(each).contains("systemctl disable shop.service"));
-        assertThat(host.objections(List.of("firewall", "proxy"))).hasSize(1);
+                        each -> assertThat(each).contains("8080", "nginx").doesNotContain("ssh"));
+        assertThat(host.objections(List.of("firewall", "proxy"))).isEmpty();
     }
 
     @Test

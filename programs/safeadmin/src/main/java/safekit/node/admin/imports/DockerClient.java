@@ -79,24 +79,6 @@ final class DockerClient {
         return info;
     }
 
-    /** The other services that systemd stops with Docker, if they have a stop command. */
-    static List<String> dependentUnits() throws IOException {
-        var found = new ArrayList<String>();
-        String names = String.join(" ", show("RequiredBy,BoundBy,ConsistsOf", "docker.service"));
-        for (String unit : Stream.of(names.split(" +", -1)).distinct().toList()) {
-            if (unit.endsWith(".service")
-                    && !String.join("", show("ExecStop,ExecStopPost", unit)).isBlank()) {
-                found.add(unit);
-            }
-        }
-        return found;
-    }
-
-    private static List<String> show(String properties, String unit) throws IOException {
-        return NodeTools.lines(
-                "systemctl", "show", "--value", "--property=" + properties, "--", unit);
-    }
-
     /** Without the unit containerd.service, dockerd runs its own containerd in its data-root. */
     static List<String> units() throws IOException {
         List<String> lines =

@@ -196,7 +196,8 @@ final class DockerSource implements Source {
         List<String> stores = DockerClient.stores(info);
         DockerObjects objects = DockerClient.objects();
         DockerPaths paths = used(objects, stores, settings.directory()).paths();
-        var host = new DockerHost(inventory(), DockerClient.dependentUnits(), jobs());
+        List<String> units = NodeTools.lines(scripts.resolve("containers").toString(), "units");
+        var host = new DockerHost(inventory(), units, jobs());
         return new DockerPlan(engine(info, stores), host, objects, paths, settings)
                 .describe(
                         NodeTools.destination(home, settings.directory()),
