@@ -2,7 +2,7 @@
 # An untidy server with seven applications and their clients, for tests/applications/whole-server.
 # node1 is that server. node2 and node3 have none of its packages or accounts. node4 is another server,
 # with Debian 13 and without SafeKit.
-node_packages='systemd-container rsync iptables btrfs-progs restic'
+node_packages='systemd-container rsync iptables btrfs-progs restic fuse3'
 remote_packages="$node_packages docker.io docker-cli docker-compose busybox-static redis-server"
 host_count=4 host_packages="$node_packages zabbix-server-pgsql zabbix-frontend-php apache2 libapache2-mod-php php-pgsql bind9 bind9-dnsutils"
 host_packages+=" postfix dovecot-imapd rabbitmq-server python3-pika cron docker.io docker-compose busybox-static"

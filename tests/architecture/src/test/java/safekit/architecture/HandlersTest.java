@@ -41,8 +41,10 @@ class HandlersTest {
                 .that()
                 .resideInAPackage("safekit.node.admin.*..")
                 .and()
-                // It is a process of its own.
+                // They are processes of their own.
                 .doNotHaveSimpleName("ReceiverMain")
+                .and()
+                .doNotHaveSimpleName("BackupImage")
                 .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS)
                 .check(NODE);
     }

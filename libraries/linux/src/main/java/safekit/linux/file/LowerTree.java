@@ -166,7 +166,13 @@ public final class LowerTree implements Closeable {
             return -Errno.EXDEV;
         }
         into.generation = format.generation(handle);
-        return LowerFile.status(descriptor, into);
+        long inode = format.inode(handle);
+        int result = LowerFile.status(descriptor, into);
+        if (format == HandleFormat.FUSE) {
+            into.inode =
+                    inode; // Its server may show another number than the one that opens the file.
+        }
+        return result;
     }
 
     /** Fills identity and attributes of the file that has this name. */

@@ -60,6 +60,7 @@ public final class CopyOnWriteView implements Closeable {
         LowerTree tree = own(LowerTree.open(Files.createDirectory(scratch.resolve("tree"))));
         LowerTree staging = own(LowerTree.open(Files.createDirectory(scratch.resolve("staging"))));
         var requests = new ViewRequests(original, tree, Skeleton.create(original, tree, staging));
+        resources.add(requests);
         FuseMount.allowManyFiles();
         resources.add(
                 FuseMount.mount(

@@ -1,7 +1,9 @@
 package safekit.linux.fuse;
 
+import java.io.Closeable;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -22,7 +24,9 @@ import safekit.linux.view.Skeleton.Origin;
  * used, records which ranges are overwritten, and reads the others from the source. Reads run in
  * parallel, all other requests one at a time. Results as in {@link Dispatch}.
  */
-final class ViewRequests implements View {
+final class ViewRequests implements View, Closeable {
+    private static final long LARGE_BYTES = 1L << 30;
+
     final MountState served;
     private final LowerTree source;
     private final Skeleton skeleton;
@@ -30,6 +34,9 @@ final class ViewRequests implements View {
 
     /** Only files whose data was changed take memory. */
     private final Map<InodeId, InheritedData> changed = new HashMap<>();
+
+    /** The descriptors of large source files. restic reads a file's whole index at each open. */
+    private final Map<InodeId, Integer> keptOpen = new ConcurrentHashMap<>();
 
     ViewRequests(LowerTree source, LowerTree tree, Skeleton skeleton) {
         this.source = source;
@@ -66,12 +73,26 @@ final class ViewRequests implements View {
             return plain.applyAsInt(x);
         }
         InheritedData data = changed.getOrDefault(file, new InheritedData(origin.size()));
-        int original = Skeleton.check(source.open(origin.file(), OpenFlags.READ_ONLY));
+        boolean isLarge = origin.size() >= LARGE_BYTES;
+        int original =
+                isLarge ? keptOpen.computeIfAbsent(origin.file(), this::open) : open(origin.file());
         try {
             return seeks ? seek(x, data, original) : read(x, data, original, plain);
         } finally {
-            Files.close(original);
+            if (!isLarge) {
+                Files.close(original);
+            }
         }
+    }
+
+    private int open(InodeId file) {
+        return Skeleton.check(source.open(file, OpenFlags.READ_ONLY));
+    }
+
+    /** Only after the last request. */
+    @Override
+    public void close() {
+        keptOpen.values().forEach(Files::close);
     }
 
     private static int read(

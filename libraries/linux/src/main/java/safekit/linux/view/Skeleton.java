@@ -90,7 +90,6 @@ public final class Skeleton {
             var status = new FileStatus();
             check(LowerFile.setMode(staging.descriptor(), 0700));
             check(source.identify(source.descriptor(), status));
-            status.inode = source.root().inode(); // The handle of a FUSE root has another number.
             check(copyAttributes(source.descriptor(), status, tree.descriptor()));
             var skeleton = new Skeleton(source, tree, staging.root());
             skeleton.populate(tree.root());

@@ -108,6 +108,26 @@ class ImageBackupTest extends WithBackups {
         assertThat(node1.attempt("backup", "restore", "--yes", "--only", data).exit()).isEqualTo(1);
     }
 
+    /** The small file is only in the journal. Reading a pack of the repository sets its atime. */
+    @Test
+    void a_small_file_needs_neither_the_whole_image_nor_space_for_it() {
+        sh(
+                node1,
+                "head -c 150M /dev/urandom >replicated/large; sync -f replicated; echo saved >replicated/small; sync replicated/small");
+        backUp();
+        sh(node1, "rm replicated/large; fstrim replicated");
+        String packs = "find %s/data -type f -size +1M ".formatted(repository);
+        sh(node1, packs + "-exec touch -a -d 2000-01-01 {} +");
+        leaveFree(node1, 100);
+
+        String small = node1.replicated() + "/small";
+        restoreOnly(small).orThrow();
+        assertThat(sh(node1, "cat old" + small)).isEqualTo("saved\n");
+        long read = sh(node1, packs + "-atime -1").lines().count();
+        assertThat(read).isBetween(1L, sh(node1, packs).lines().count() / 2);
+        assertThat(sh(node1, "pgrep -x restic || true")).isEmpty();
+    }
+
     private Outcome restoreOnly(String... paths) {
         sh(node1, "rm -rf old");
         var words = new ArrayList<>(List.of("backup", "restore", "--to", "old"));

@@ -116,8 +116,12 @@ final class Restic {
     }
 
     static boolean isInstalled() {
+        return isInPath("restic");
+    }
+
+    private static boolean isInPath(String program) {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
-                .anyMatch(each -> Files.isExecutable(Path.of(each, "restic")));
+                .anyMatch(each -> Files.isExecutable(Path.of(each, program)));
     }
 
     /** The problem of a node that may have to back this module up. */
@@ -240,9 +244,22 @@ final class Restic {
             }
         }
         var inTarget = new Programs(target, programs.environment(), programs.reporter());
-        for (var command : SingleFiles.commands(module.home(), "restore", backup.id(), only)) {
-            programs.reporter().step("Downloading the image that has these files");
-            inTarget.run("reading the image", Programs.UNLIMITED, command, space);
+        for (String directory : only.inImages().keySet()) {
+            if (!isInPath("fusermount") && !isInPath("fusermount3")) {
+                throw new CommandFailed(Code.UNSUPPORTED, "restic cannot read a part of an image")
+                        .because("fusermount is not installed")
+                        .advise("run: %s", Packages.installer() + " install -y fuse3");
+            }
+            var image =
+                    new BackupImage(
+                            FileTree.createPrivateDirectory(programs.directory().resolve("mount")));
+            List<String> command =
+                    SingleFiles.command(module.home(), "restore", image.view(), directory, only);
+            inTarget.run(
+                    "reading the image",
+                    Programs.UNLIMITED,
+                    image.around(module.home(), backup, directory, command),
+                    space);
         }
     }
 

@@ -211,10 +211,12 @@ record PointTransfer(Nodes nodes, Replicas replicas, Restore restores) {
             }
             members.add(path);
         }
-        var commands =
-                new ArrayList<>(
-                        SingleFiles.commands(
-                                nodes.context().home(), "archive", tree.toString(), selection));
+        var commands = new ArrayList<List<String>>();
+        for (String directory : selection.inImages().keySet()) {
+            commands.add(
+                    SingleFiles.command(
+                            nodes.context().home(), "archive", tree, directory, selection));
+        }
         if (!members.isEmpty()) {
             commands.add(archiver(tree, members));
         }

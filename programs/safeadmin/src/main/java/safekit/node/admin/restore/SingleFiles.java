@@ -57,19 +57,15 @@ public final class SingleFiles {
         return selection;
     }
 
-    /** The commands of the script {@code image-files}, one for each image. */
-    public static List<List<String>> commands(
-            Home home, String action, String source, FileSelection selection) {
-        var commands = new ArrayList<List<String>>();
+    /** The command of the script {@code image-files} for the image of a directory below a tree. */
+    public static List<String> command(
+            Home home, String action, Path tree, String directory, FileSelection selection) {
         String script = home.bin().resolve("image-files").toString();
-        for (var image : selection.inImages().entrySet()) {
-            var command = new ArrayList<>(List.of(script, action, source, image.getKey()));
-            image.getValue()
-                    .forEach(
-                            each -> command.addAll(List.of(each.name(), each.root(), each.path())));
-            commands.add(command);
+        var command = new ArrayList<>(List.of(script, action, tree.toString(), directory));
+        for (var each : selection.inImages().getOrDefault(directory, List.of())) {
+            command.addAll(List.of(each.name(), each.root(), each.path()));
         }
-        return commands;
+        return command;
     }
 
     public static CommandFailed missing(String kind, String path) {

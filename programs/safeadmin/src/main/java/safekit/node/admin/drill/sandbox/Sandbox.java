@@ -22,6 +22,7 @@ import safekit.linux.process.ProcessIdentity;
 import safekit.linux.process.Program;
 import safekit.node.admin.drill.sandbox.SandboxFiles.Progress;
 import safekit.node.admin.drill.sandbox.SandboxFiles.Request;
+import safekit.node.admin.platform.OwnJava;
 import safekit.node.admin.platform.module.OptionalFiles;
 import safekit.node.admin.platform.module.Requirements;
 import safekit.node.errd.SandboxProcesses;
@@ -208,29 +209,11 @@ public final class Sandbox {
         }
     }
 
-    /** The command that runs a class of this package, with the Java of this process. */
+    /** The command that runs a class of this package. */
     static List<String> java(Class<?> main, ModuleHome module) {
-        String classPath = System.getProperty("java.class.path");
-        Path archive = Path.of(classPath.split(":", 2)[0]).resolveSibling("node.jsa");
-        return List.of(
-                "env",
-                "LC_ALL=C.UTF-8",
-                "SAFEKIT_LC_ALL=",
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx512m",
-                "-Xms16m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:-UsePerfData",
-                "-XX:SharedArchiveFile=" + archive,
-                "-Xlog:disable",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                classPath,
-                main.getName(),
-                module.home().safe().toString(),
-                module.home().var().toString(),
-                module.name());
+        Home home = module.home();
+        return OwnJava.command(
+                main, List.of(home.safe().toString(), home.var().toString(), module.name()));
     }
 
     /** The module in the arguments of {@link #java}. */
