@@ -1,9 +1,12 @@
 package safekit.node.admin;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.platform.Daemon;
@@ -39,6 +43,9 @@ public final class TestNode implements AutoCloseable {
             """;
 
     static final Path ROOT = Path.of(System.getProperty("repository.root", ".."));
+
+    private static @Nullable FileChannel portLocks;
+    private static int nextPort = 25_000;
 
     public final Home home;
     final List<String> events = new CopyOnWriteArrayList<>();
@@ -234,10 +241,18 @@ public final class TestNode implements AutoCloseable {
         }
     }
 
-    static int freePort() throws IOException {
-        try (var socket = new DatagramSocket()) {
-            return socket.getLocalPort();
+    /**
+     * A port that no other test process has or gets. It is below those of outgoing connections:
+     * these would keep the daemon from listening, and a client could connect to itself.
+     */
+    static synchronized int freePort() throws IOException {
+        if (portLocks == null) {
+            portLocks = FileChannel.open(Path.of("target/ports.lock"), CREATE, WRITE);
         }
+        while (portLocks.tryLock(nextPort, 1, false) == null) {
+            nextPort++;
+        }
+        return nextPort++;
     }
 
     static void pack(Path directory, Path archive) throws IOException {
