@@ -1037,7 +1037,7 @@ paths:
       tags:
       - monitoring
       summary: Search and page through a module's log, newest line first
-      description: For the next page, pass the id of the last line to --before.
+      description: For the next page, pass the id of the last line to --before. For earlier states of the data, see safekit help point list.
       x-role: Monitor
       x-operation: history log
       x-command: safekit history log -m AM
@@ -3845,6 +3845,601 @@ paths:
                 $ref: '#/components/schemas/DrillReport'
         default:
           $ref: '#/components/responses/Problem'
+  /modules/{module}/point/enable:
+    post:
+      operationId: postModulePointEnable
+      tags:
+      - maintenance
+      summary: Keep a history of a mirror on one of its nodes, or change its settings
+      description: It takes a further copy of the data, and room for the changes. The application keeps running. Omitted settings stay as they are.
+      x-role: Admin
+      x-operation: point enable
+      x-command: safekit point enable -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                node:
+                  type: string
+                  description: The node of the pair that keeps the history; by default the secondary
+                store:
+                  type: string
+                  description: Where that node keeps it; by default /var/safekit-history
+                size:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: What the store may grow to; by default 0, which is half of the free space
+                keep-hours:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: How many hourly recovery points to keep, at most 744; by default 48
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/point/disable:
+    post:
+      operationId: postModulePointDisable
+      tags:
+      - maintenance
+      summary: Stop keeping the history of a mirror
+      description: The recovery points stay on that node, unless you give --delete.
+      x-role: Admin
+      x-operation: point disable
+      x-command: safekit point disable -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                delete:
+                  type: boolean
+                  description: Also delete all recovery points
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/point/list:
+    get:
+      operationId: getModulePointList
+      tags:
+      - maintenance
+      summary: Show the history of a mirror and its recovery points
+      x-role: Monitor
+      x-operation: point list
+      x-command: safekit point list -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/HistoryReport'
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/point/create:
+    post:
+      operationId: postModulePointCreate
+      tags:
+      - maintenance
+      summary: Take a snapshot of a mirror's data, and keep it under a name
+      description: The application keeps running. With --at, an earlier recovery point gets the name.
+      x-role: Admin
+      x-operation: point create
+      x-command: safekit point create NAME -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                name:
+                  type: string
+                  description: The name of a recovery point
+                  examples:
+                  - nginx
+                days:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  default: 30
+                  description: After how many days the name expires, or 0 for never
+                at:
+                  type: string
+                  description: Name the last recovery point up to this time, such as 14:05 or 20m for 20 minutes ago
+                point:
+                  type: string
+                  description: The exact time of a recovery point, which must exist; it overrides at
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              required:
+              - name
+              additionalProperties: false
+            example:
+              name: nginx
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/point/delete:
+    post:
+      operationId: postModulePointDelete
+      tags:
+      - maintenance
+      summary: Delete a named recovery point, or those before or since a time
+      x-role: Admin
+      x-operation: point delete
+      x-command: safekit point delete -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                name:
+                  type: string
+                  description: The name of a recovery point
+                before:
+                  type: string
+                  description: Delete the points without a name before this time, given as for --at
+                since:
+                  type: string
+                  description: Delete the points without a name after this time, as after ransomware
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/point/rollback:
+    post:
+      operationId: postModulePointRollback
+      tags:
+      - maintenance
+      summary: Return a mirror's data on both nodes to a recovery point
+      description: It shows its plan, asks, and restarts the application. Only what differs is copied. The current state becomes a named point, so another rollback undoes this one.
+      x-role: Admin
+      x-operation: point rollback
+      x-command: safekit point rollback -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                name:
+                  type: string
+                  description: The name of a recovery point
+                at:
+                  type: string
+                  description: The last recovery point up to this time, such as 14:05 or 20m for 20 minutes ago
+                point:
+                  type: string
+                  description: The exact time of a recovery point, which must exist; it overrides at
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Replace the module's data without being asked
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/Done'
+                - $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/point/restore:
+    post:
+      operationId: postModulePointRestore
+      tags:
+      - maintenance
+      summary: Copy files of a recovery point into a directory, or all into the module
+      description: Without --to it asks first, interrupts the application, and keeps the data that it replaces. That is slower than a rollback, but also works when the history is full.
+      x-role: Admin
+      x-operation: point restore
+      x-command: safekit point restore -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                name:
+                  type: string
+                  description: The name of a recovery point
+                at:
+                  type: string
+                  description: Take the last recovery point up to this time, such as 14:05, "2027-01-03 14:05:30" or 20m for 20 minutes ago; by default the newest
+                point:
+                  type: string
+                  description: The exact time of a recovery point, which must exist; it overrides at
+                only:
+                  type: array
+                  items:
+                    type: string
+                  description: With --to, restore only this file or directory, also from inside an image; can be repeated
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Replace the module's data without being asked
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/Done'
+                - $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/point/files:
+    get:
+      operationId: getModulePointFiles
+      tags:
+      - maintenance
+      summary: List a directory of a recovery point
+      x-role: Admin
+      x-operation: point files
+      x-command: safekit point files -m AM
+      parameters:
+      - name: name
+        in: query
+        description: The name of a recovery point
+        schema:
+          type: string
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: at
+        in: query
+        description: Take the last recovery point up to this time, such as 14:05, "2027-01-03 14:05:30" or 20m for 20 minutes ago; by default the newest
+        schema:
+          type: string
+      - name: point
+        in: query
+        description: The exact time of a recovery point, which must exist; it overrides at
+        schema:
+          type: string
+      - name: path
+        in: query
+        description: A directory as the application knows it, also inside an image
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PointFiles'
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/point/changes:
+    get:
+      operationId: getModulePointChanges
+      tags:
+      - maintenance
+      summary: List the files that have changed since a recovery point
+      description: It compares their types, sizes, times, owners and modes with the newest point.
+      x-role: Admin
+      x-operation: point changes
+      x-command: safekit point changes -m AM
+      parameters:
+      - name: name
+        in: query
+        description: The name of a recovery point
+        schema:
+          type: string
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: at
+        in: query
+        description: Take the last recovery point up to this time, such as 14:05, "2027-01-03 14:05:30" or 20m for 20 minutes ago; by default the newest
+        schema:
+          type: string
+      - name: point
+        in: query
+        description: The exact time of a recovery point, which must exist; it overrides at
+        schema:
+          type: string
+      - name: path
+        in: query
+        description: A directory as the application knows it, also inside an image
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PointFiles'
+        default:
+          $ref: '#/components/responses/Problem'
   /modules/{module}/backup:
     put:
       operationId: putModuleBackup
@@ -5342,6 +5937,12 @@ paths:
                 unencrypted:
                   type: string
                   description: The nodes that may store unencrypted copies of data from an encrypted volume
+                history:
+                  type: string
+                  enum:
+                  - 'on'
+                  - 'off'
+                  description: Whether the other node keeps a history for rollbacks, if it has room; by default on
                 source:
                   type: string
                   description: The node whose data is kept; by default this one, unless only the other has files
@@ -5629,6 +6230,14 @@ paths:
         description: The nodes that may store unencrypted copies of data from an encrypted volume
         schema:
           type: string
+      - name: history
+        in: query
+        description: Whether the other node keeps a history for rollbacks, if it has room; by default on
+        schema:
+          type: string
+          enum:
+          - 'on'
+          - 'off'
       - name: source
         in: query
         description: The node whose data is kept; by default this one, unless only the other has files
@@ -5748,6 +6357,12 @@ paths:
                 unencrypted:
                   type: string
                   description: The nodes that may store unencrypted copies of data from an encrypted volume
+                history:
+                  type: string
+                  enum:
+                  - 'on'
+                  - 'off'
+                  description: Whether the other node keeps a history for rollbacks, if it has room; by default on
                 source:
                   type: string
                   description: The node whose data is kept; by default this one, unless only the other has files
@@ -12073,6 +12688,10 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ReplicaState'
+        histories:
+          type: array
+          items:
+            $ref: '#/components/schemas/HistoryState'
       required:
       - level
       - exit
@@ -12911,6 +13530,98 @@ components:
       required:
       - module
       - nodes
+    HistoryPlan:
+      type: object
+      properties:
+        module:
+          type: string
+        node:
+          type: string
+        directory:
+          type: string
+        keepHours:
+          type: integer
+          format: int32
+        maxGibibytes:
+          type: integer
+          format: int32
+      required:
+      - module
+      - node
+      - directory
+      - keepHours
+      - maxGibibytes
+    HistoryReport:
+      type: object
+      properties:
+        module:
+          type: string
+        plan:
+          $ref: '#/components/schemas/HistoryPlan'
+        feed:
+          type: string
+        store:
+          $ref: '#/components/schemas/HistoryStore'
+        error:
+          type: string
+      required:
+      - module
+    HistoryState:
+      type: object
+      properties:
+        module:
+          type: string
+        node:
+          type: string
+        oldest:
+          type: string
+        named:
+          type: integer
+          format: int32
+        available:
+          type: boolean
+      required:
+      - module
+      - node
+      - named
+      - available
+    HistoryStore:
+      type: object
+      properties:
+        path:
+          type: string
+        totalBytes:
+          type: integer
+          format: int64
+        freeBytes:
+          type: integer
+          format: int64
+        points:
+          type: array
+          items:
+            type: string
+        names:
+          type: array
+          items:
+            $ref: '#/components/schemas/HistoryStoreNamedPoint'
+      required:
+      - path
+      - totalBytes
+      - freeBytes
+      - points
+      - names
+    HistoryStoreNamedPoint:
+      type: object
+      properties:
+        name:
+          type: string
+        point:
+          type: string
+        expires:
+          type: string
+      required:
+      - name
+      - point
     InitOutcome:
       type: object
       properties:
@@ -13760,6 +14471,40 @@ components:
       - time
       - configurationChanged
       - failedSince
+    PointFiles:
+      type: object
+      properties:
+        point:
+          type: string
+        files:
+          type: array
+          items:
+            $ref: '#/components/schemas/PointFilesItem'
+        truncated:
+          type: boolean
+      required:
+      - point
+      - files
+      - truncated
+    PointFilesItem:
+      type: object
+      properties:
+        path:
+          type: string
+        type:
+          type: string
+        bytes:
+          type: integer
+          format: int64
+        modified:
+          type: string
+        change:
+          type: string
+      required:
+      - path
+      - type
+      - bytes
+      - modified
     Ports:
       type: object
       properties:

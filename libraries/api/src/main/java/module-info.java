@@ -19,6 +19,7 @@ module safekit.api {
     exports safekit.api.control;
     exports safekit.api.data;
     exports safekit.api.drill;
+    exports safekit.api.history;
     exports safekit.api.job;
     exports safekit.api.level;
     exports safekit.api.monitoring;

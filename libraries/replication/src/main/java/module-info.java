@@ -11,6 +11,7 @@ module safekit.replication {
     requires transitive safekit.linux;
 
     exports safekit.replication;
+    exports safekit.replication.patch;
     exports safekit.replication.quarantine;
     exports safekit.replication.replica;
     exports safekit.replication.settings;

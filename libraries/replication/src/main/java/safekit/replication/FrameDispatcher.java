@@ -79,7 +79,7 @@ final class FrameDispatcher implements Connection.Listener {
             case ACK -> acknowledged(frame.acknowledged(settings.acknowledgeOnReceipt()));
             case REPLICA -> {
                 var signal = (ReplicaSignal) frame.signal();
-                secondary.runInOrder(link, frame, () -> owner.replica().follow(signal));
+                secondary.runInOrder(link, frame, () -> owner.follow(signal));
             }
             default -> signal(frame.signal());
         }

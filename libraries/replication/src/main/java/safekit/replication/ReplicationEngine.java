@@ -1,7 +1,9 @@
 package safekit.replication;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -10,18 +12,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import safekit.core.ha.generation.GenerationComparison;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.mirror.Control;
 import safekit.core.ha.mirror.Effect.AckRule;
 import safekit.core.ha.mirror.Event;
+import safekit.core.protocol.wire.ReplicaSignal;
 import safekit.core.protocol.wire.Signal;
 import safekit.core.replication.Extents;
+import safekit.core.replication.LogRecord;
 import safekit.core.replication.Outstanding;
 import safekit.core.replication.StallWatch;
+import safekit.core.replication.replica.FeedKind;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.fuse.ChangeSink;
 import safekit.replication.log.ExtentFiles;
+import safekit.replication.patch.Patch;
 import safekit.replication.primary.ChangeLog;
 import safekit.replication.primary.Primary;
 import safekit.replication.primary.Sender;
@@ -78,6 +85,7 @@ public final class ReplicationEngine implements AutoCloseable {
     private final ReplicationQueries inquiries;
     private final Barriers barriers;
     private final ReplicaFeed replica;
+    private final ReplicaFeed history;
     private final FrameDispatcher dispatcher;
     private final StallWatch stalls = new StallWatch();
     private volatile long stalledSession;
@@ -114,9 +122,8 @@ public final class ReplicationEngine implements AutoCloseable {
         this.events = events;
         this.clock = clock;
         sender = new Sender(tree, clock, settings, traffic, Sender.Target.SECONDARY);
-        replica =
-                new ReplicaFeed(
-                        tree, sender, report::path, note -> report.note("replica: " + note));
+        replica = newFeed(FeedKind.REPLICA, "replica: ");
+        history = newFeed(FeedKind.HISTORY, "history: ");
         meter = new TrafficMeter(traffic, sender, System.nanoTime());
         log = ChangeLog.of(settings, this::fail, () -> raise(Event.ActivityGrew::new));
         primary = new Primary(tree, sender, log, settings, () -> stall(DIVERGED));
@@ -124,9 +131,7 @@ public final class ReplicationEngine implements AutoCloseable {
         var failureMessages = new FailureMessages(tree, report::path);
         secondary =
                 new Secondary(
-                        new UnlockedTree(
-                                replica.recordingTree(),
-                                (file, flags) -> report.warn(failureMessages.locked(file, flags))),
+                        recordedTree(),
                         failureMessages,
                         settings.acknowledgeOnReceipt(),
                         diskExecutor,
@@ -154,6 +159,18 @@ public final class ReplicationEngine implements AutoCloseable {
         begin();
     }
 
+    private ReplicaFeed newFeed(FeedKind kind, String label) {
+        return new ReplicaFeed(kind, tree, sender, report::path, note -> report.note(label + note));
+    }
+
+    /** For changes that do not come through the mounts. */
+    private TreeAccess recordedTree() {
+        var messages = new FailureMessages(tree, report::path);
+        return new UnlockedTree(
+                history.recording(replica.recording(tree)),
+                (file, flags) -> report.warn(messages.locked(file, flags)));
+    }
+
     private String verify(boolean slow) {
         return secondary.isFrozen()
                 ? "a backup is running"
@@ -169,11 +186,62 @@ public final class ReplicationEngine implements AutoCloseable {
 
     /** The sink to which the mount of this directory reports its changes. */
     public ChangeSink sink(int directory) {
-        return replica.around(primary.sink(directory), directory);
+        return history.around(replica.around(primary.sink(directory), directory), directory);
     }
 
     public ReplicaFeed replica() {
         return replica;
+    }
+
+    public ReplicaFeed history() {
+        return history;
+    }
+
+    void follow(ReplicaSignal signal) {
+        replica.follow(signal);
+        history.follow(signal);
+    }
+
+    private void endFeeds() {
+        replica.setServing(false);
+        history.setServing(false);
+    }
+
+    /** Whether this node sends its changes to no secondary. */
+    public boolean isAlone() {
+        return !sender.getWithLock(sender::isReplicating);
+    }
+
+    public Patch patch(Path file) {
+        return new Patch(
+                file,
+                recordedTree(),
+                IntStream.range(0, tree.directories()).mapToObj(report::path).toList());
+    }
+
+    /**
+     * Applies a patch to the unmounted directories of a primary that is alone. The secondary and
+     * the stores then get only what it has changed.
+     */
+    public void apply(Patch patch) throws IOException {
+        endFeeds();
+        List<LogRecord> records = patch.records(settings.extentSize());
+        log.runLocked(
+                sender,
+                () -> {
+                    log.fine().end();
+                    if (!log.isDegraded()) {
+                        log.append(records, sender);
+                    }
+                });
+        if (!isAlone() || sender.getWithLock(log::isBroken)) {
+            throw new IOException("its changes cannot be logged");
+        }
+        try {
+            patch.apply();
+        } catch (IOException e) {
+            throw new IOException(FailureMessages.reason(e), e);
+        }
     }
 
     /** How many messages and connections were refused. */
@@ -307,7 +375,7 @@ public final class ReplicationEngine implements AutoCloseable {
      * @param order where to save the changes that the primary never had; empty if there are none
      */
     public void receive(long session, GenerationRecord own, Optional<QuarantineRequest> order) {
-        replica.setServing(false);
+        endFeeds();
         log.runLocked(sender, log::follow);
         connection.session(session);
         secondarySession = session;
@@ -355,7 +423,7 @@ public final class ReplicationEngine implements AutoCloseable {
 
     /** Makes this node receive the operations of the session from now on, after a switchover. */
     public void follow(long session) {
-        replica.setServing(false);
+        endFeeds();
         log.runLocked(sender, log::follow);
         sender.locked(() -> {
             sender.close();
@@ -506,7 +574,7 @@ public final class ReplicationEngine implements AutoCloseable {
     /** Ends everything at once, because the process ends. */
     @Override
     public void close() {
-        replica.setServing(false);
+        endFeeds();
         endpoint.close();
         connection.close(timer);
         acknowledge(AckRule.NOTHING);

@@ -13,6 +13,7 @@ import safekit.api.backup.RestorePlan;
 import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.DrillOperations;
+import safekit.api.catalog.HistoryOperations;
 import safekit.api.catalog.ReleaseOperations;
 import safekit.api.catalog.ReplicaOperations;
 import safekit.api.control.ChangePlan;
@@ -45,7 +46,9 @@ final class Consent {
 
     private static boolean isRestore(Operation<?> operation) {
         return operation.name().equals(BackupOperations.RESTORE.name())
-                || operation.name().equals(ReplicaOperations.RESTORE.name());
+                || operation.name().equals(ReplicaOperations.RESTORE.name())
+                || operation.name().equals(HistoryOperations.RESTORE.name())
+                || operation.name().equals(HistoryOperations.ROLLBACK.name());
     }
 
     private static boolean isTarget(String word) {

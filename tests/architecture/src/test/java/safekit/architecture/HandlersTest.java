@@ -44,6 +44,8 @@ class HandlersTest {
                 // They are processes of their own.
                 .doNotHaveSimpleName("ReceiverMain")
                 .and()
+                .doNotHaveSimpleName("PatchMain")
+                .and()
                 .doNotHaveSimpleName("BackupImage")
                 .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS)
                 .check(NODE);

@@ -64,8 +64,8 @@ class MechanismsTest {
                         // They exchange messages with the collector while it runs.
                         "Collector",
                         "SupportFeature",
-                        // It streams an archive of any size through tar.
-                        "PointTransfer",
+                        // It streams archives and patches of any size.
+                        "PipedProgram",
                         // An interrupt must not kill the check or resize of an image.
                         "ImageScript",
                         // Its timeout(1) must survive a cancellation, to end the agent.
@@ -114,7 +114,7 @@ class MechanismsTest {
                         // They only compare the result, in order to refuse something.
                         "NewDirectory",
                         "OpenPaths",
-                        "PointTransfer",
+                        "PointArchive",
                         "QuarantineHandlers",
                         "StoreVolume",
                         // They report where an application's files are, and change nothing.

@@ -22,6 +22,7 @@ public final class Catalog {
         add(MaintenanceOperations.SUBJECT);
         add(SwitchOperations.SUBJECT);
         add(DrillOperations.SUBJECT);
+        add(HistoryOperations.SUBJECT);
         add(BackupOperations.SUBJECT);
         add(ReplicaOperations.SUBJECT);
         add(UpgradeOperations.SUBJECT);

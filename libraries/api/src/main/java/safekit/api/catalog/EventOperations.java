@@ -123,7 +123,8 @@ public final class EventOperations {
     public static final Operation<LogPage> LOG_HISTORY =
             SUBJECT.query("history log", Role.MONITOR, LogPage.class)
                     .summary("search and page through a module's log, newest line first")
-                    .description("For the next page, pass the id of the last line to --before.")
+                    .description(
+                            "For the next page, pass the id of the last line to --before. For earlier states of the data, see safekit help point list.")
                     .with(Common.MODULE, BEFORE, AFTER, LIMIT, LEVELS, CONTAINS, FROM, UNTIL)
                     .example(
                             "safekit history log -m db --contains heartbeat",

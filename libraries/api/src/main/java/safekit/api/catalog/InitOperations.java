@@ -117,6 +117,11 @@ public final class InitOperations {
                     .suggesting(Suggestions.NODES)
                     .described(
                             "the nodes that may store unencrypted copies of data from an encrypted volume");
+    public static final Parameter<String> HISTORY =
+            Parameter.choice("history", "on", "off")
+                    .asOption("--history", "on|off")
+                    .described(
+                            "whether the other node keeps a history for rollbacks, if it has room; by default on");
     public static final Parameter<String> SOURCE =
             Parameter.text("source")
                     .asOption("--source", "node")
@@ -181,6 +186,7 @@ public final class InitOperations {
         IMAGE,
         COMMIT,
         UNENCRYPTED,
+        HISTORY,
         SOURCE
     };
 

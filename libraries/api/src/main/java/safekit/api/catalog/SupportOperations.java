@@ -42,7 +42,7 @@ public final class SupportOperations {
             SUBJECT.action("snapshot", Role.ADMIN, SavedFiles.class)
                     .summary("pack a module's logs and diagnostics from all nodes into a zip file")
                     .description(
-                            "For each node, the file has a new dump, the two dumps before it and the last three configurations. Keys are left out and passwords are masked. What cannot be collected in time is listed in missing.txt and does not fail the command. As root, it also works while safeadmin is not running.")
+                            "For each node, the file has a new dump, the two dumps before it and the last three configurations. Keys are left out and passwords are masked. What cannot be collected in time is listed in missing.txt and does not fail the command. As root, it also works while safeadmin is not running. For a snapshot of the data, see safekit help point create.")
                     .with(MODULE, ZIP_FILE, NODE)
                     .example(
                             "safekit snapshot -m db /tmp/snapshot_db.zip",

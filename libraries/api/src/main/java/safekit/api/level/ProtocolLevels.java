@@ -11,6 +11,7 @@ import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.ChangeOperations;
 import safekit.api.catalog.ClusterOperations;
 import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.HistoryOperations;
 import safekit.api.catalog.ImportOperations;
 import safekit.api.catalog.InitOperations;
 import safekit.api.catalog.MonitoringOperations;
@@ -38,6 +39,26 @@ public final class ProtocolLevels {
                             ControlOperations.KEEP_FACTS,
                             ControlOperations.KEEP_HERE,
                             ControlOperations.KEEP_YIELD,
+                            HistoryOperations.CHANGES,
+                            HistoryOperations.CREATE,
+                            HistoryOperations.DELETE,
+                            HistoryOperations.DISABLE,
+                            HistoryOperations.DISCARD,
+                            HistoryOperations.ENABLE,
+                            HistoryOperations.EXPORT,
+                            HistoryOperations.FEED,
+                            HistoryOperations.FILES,
+                            HistoryOperations.KEEP,
+                            HistoryOperations.LIST,
+                            HistoryOperations.MARK,
+                            HistoryOperations.MEASURE,
+                            HistoryOperations.PATCH,
+                            HistoryOperations.POINTS,
+                            HistoryOperations.PREPARE,
+                            HistoryOperations.RESTORE,
+                            HistoryOperations.ROLLBACK,
+                            HistoryOperations.SHELL_COMMAND,
+                            HistoryOperations.TAKE,
                             ImportOperations.COMMIT,
                             ImportOperations.CUTOVER,
                             ImportOperations.PROBE_MAC,
@@ -62,7 +83,10 @@ public final class ProtocolLevels {
                     ReplicaOperations.FAILBACK.name(),
                     List.of(ReplicaOperations.DISCARD_EXCESS),
                     InitOperations.INIT.name(),
-                    List.of(InitOperations.WITNESS, InitOperations.UNENCRYPTED));
+                    List.of(
+                            InitOperations.WITNESS,
+                            InitOperations.UNENCRYPTED,
+                            InitOperations.HISTORY));
 
     private ProtocolLevels() {}
 

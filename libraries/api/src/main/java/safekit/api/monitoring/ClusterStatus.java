@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.Printer;
 import safekit.api.Printer.Highlight;
 import safekit.api.Result;
+import safekit.api.history.HistoryState;
 import safekit.api.replica.ReplicaState;
 import safekit.core.base.DisplayState;
 import safekit.core.config.module.replication.Rfs;
@@ -41,6 +42,7 @@ import safekit.core.protocol.bytes.Mismatch;
  * @param services of the module that was asked for, on a node that runs it; null if unknown
  * @param failover of that module; null if it cannot fail over or has no estimate
  * @param replicas null if no module has one
+ * @param histories the same for the histories that the pairs keep themselves
  */
 public record ClusterStatus(
         String level,
@@ -54,7 +56,8 @@ public record ClusterStatus(
         @Nullable Map<String, List<String>> virtualIps,
         @Nullable ServiceList services,
         @Nullable FailoverEstimate failover,
-        @Nullable List<ReplicaState> replicas)
+        @Nullable List<ReplicaState> replicas,
+        @Nullable List<HistoryState> histories)
         implements Result {
 
     /**
@@ -244,6 +247,7 @@ public record ClusterStatus(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -260,7 +264,8 @@ public record ClusterStatus(
                 virtualIps,
                 services,
                 failover,
-                replicas);
+                replicas,
+                histories);
     }
 
     public ClusterStatus withApplications(
@@ -279,7 +284,8 @@ public record ClusterStatus(
                 addresses.isEmpty() ? null : addresses,
                 list,
                 estimate,
-                replicas);
+                replicas,
+                histories);
     }
 
     public ClusterStatus withReplicas(List<ReplicaState> states) {
@@ -295,6 +301,24 @@ public record ClusterStatus(
                 virtualIps,
                 services,
                 failover,
+                states.isEmpty() ? null : states,
+                histories);
+    }
+
+    public ClusterStatus withHistories(List<HistoryState> states) {
+        return new ClusterStatus(
+                level,
+                exit,
+                node,
+                nodes,
+                modules,
+                matters,
+                drills,
+                standbyStarts,
+                virtualIps,
+                services,
+                failover,
+                replicas,
                 states.isEmpty() ? null : states);
     }
 
@@ -410,6 +434,9 @@ public record ClusterStatus(
         }
         if (failover != null) {
             remarks.add(failover.sentence());
+        }
+        if (histories != null) {
+            histories.forEach(each -> remarks.add(each.sentence()));
         }
         if (replicas != null) {
             replicas.forEach(each -> remarks.add(each.sentence()));

@@ -24,6 +24,7 @@ public record ServerFiles(
         List<String> objections) {
     private static final List<String> NEVER_COPIED =
             List.of(
+                    "/var/safekit-history",
                     "/var/safekit-replicas",
                     "/var/lib/safekit-servers",
                     "/var/lib/safekit-engines",

@@ -12,7 +12,7 @@ import safekit.linux.sys.Scratch;
  * needed because the form of a file handle does not tell them apart: ZFS writes handles like tmpfs,
  * and FUSE like xfs, with another meaning.
  */
-enum FileSystem {
+public enum FileSystem {
     EXT4(0xEF53, "ext4", true),
     XFS(0x58465342, "xfs", true),
     BTRFS(0x9123683EL, "btrfs", true),
@@ -45,7 +45,7 @@ enum FileSystem {
         return magic == (type & 0xFFFFFFFFL);
     }
 
-    boolean holds(int descriptor) {
+    public boolean holds(int descriptor) {
         long room = Scratch.mine().structure();
         return AttributeCalls.space(descriptor, room) == 0 && is(Memory.longAt(room));
     }

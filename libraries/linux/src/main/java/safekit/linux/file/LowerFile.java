@@ -15,6 +15,9 @@ public final class LowerFile {
     /** The prefix of SafeKit's own extended attributes. */
     public static final String OWN_ATTRIBUTES = "trusted.safekit.";
 
+    /** AT_SYMLINK_NOFOLLOW. */
+    private static final int NO_FOLLOW = 0x100;
+
     private LowerFile() {}
 
     /** Fills all fields but the generation. Allocates nothing. */
@@ -29,7 +32,18 @@ public final class LowerFile {
         return result;
     }
 
-    /** Like {@link #status}, but the times are undefined. */
+    /** The same for an entry of an open directory. A symbolic link is not followed. */
+    public static int status(int directory, byte[] name, FileStatus into) {
+        Scratch scratch = Scratch.mine();
+        long statx = scratch.structure();
+        int result = AttributeCalls.status(directory, scratch.path(name), NO_FOLLOW, statx);
+        if (result == 0) {
+            into.readStatx(statx);
+        }
+        return result;
+    }
+
+    /** Like {@link #status(int, FileStatus)}, but the times are undefined. */
     public static int statusWithoutTimes(int descriptor, FileStatus into) {
         Scratch scratch = Scratch.mine();
         long statx = scratch.structure();

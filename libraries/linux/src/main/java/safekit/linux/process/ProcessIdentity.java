@@ -2,6 +2,7 @@ package safekit.linux.process;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.clock.BootId;
@@ -36,7 +37,12 @@ public record ProcessIdentity(long id, long startTicks, long boot) {
      * in it.
      */
     public static @Nullable ProcessIdentity read(Path file) throws IOException {
-        String text = Files.exists(file) ? Files.readString(file).strip() : "";
+        String text;
+        try {
+            text = Files.readString(file).strip();
+        } catch (NoSuchFileException none) {
+            return null;
+        }
         if (!text.matches("(?s)(-?[0-9]{1,19}( |\\z)){3}.*")) {
             return null;
         }

@@ -26,7 +26,7 @@ public final class SandboxProcesses {
     private SandboxProcesses() {}
 
     /** Always false inside the sandbox, which has its own cgroup namespace. */
-    static boolean contains(long pid) {
+    public static boolean contains(long pid) {
         ControlGroup group = ControlGroup.of(pid);
         return group != null && group.isWithin(SERVICE);
     }

@@ -117,6 +117,31 @@ public record ModuleHome(Home home, String name) {
         return userVar().resolve("replica.flushed");
     }
 
+    /** The active configuration, packed for the history. */
+    public Path historyArchive() {
+        return userVar().resolve("history.safe");
+    }
+
+    /** While the process in this file lives, the next mount waits for the patch of a rollback. */
+    public Path rollbackRequest() {
+        return userVar().resolve("rollback.request");
+    }
+
+    /** The patch of a rollback while it is written. */
+    public Path rollbackDraft() {
+        return userVar().resolve("rollback.draft");
+    }
+
+    /** The complete draft, for the waiting mount with this id. */
+    public Path rollbackOffer(long id) {
+        return userVar().resolve("rollback.draft." + id);
+    }
+
+    /** The patch of a rollback, which must be applied before anything uses the files. */
+    public Path rollbackPatch() {
+        return userVar().resolve("rollback.patch");
+    }
+
     /** The directory of the extent logs and the fine map. */
     public Path extentLogs() {
         return userVar().resolve("extents");

@@ -91,6 +91,11 @@ final class ChangeRecorder implements SenderLogs {
         return log.base();
     }
 
+    /** Whether the base has everything. */
+    synchronized boolean isUnchanged() {
+        return log.isUnchanged();
+    }
+
     synchronized Extents changes() {
         return log.changes();
     }

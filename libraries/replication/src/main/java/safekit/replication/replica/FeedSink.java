@@ -21,7 +21,7 @@ final class FeedSink implements ChangeSink {
     private final Supplier<@Nullable FeedSession> current;
 
     /** The session that has admitted this thread's change. */
-    private static final ThreadLocal<@Nullable FeedSession> ADMITTED = new ThreadLocal<>();
+    private final ThreadLocal<@Nullable FeedSession> admitted = new ThreadLocal<>();
 
     FeedSink(
             ChangeSink pair,
@@ -44,7 +44,7 @@ final class FeedSink implements ChangeSink {
                 && session != null
                 && change.kind != Change.Kind.SYNC
                 && session.admit(directory, change)) {
-            ADMITTED.set(session);
+            admitted.set(session);
         }
         return refusal;
     }
@@ -54,9 +54,9 @@ final class FeedSink implements ChangeSink {
         if (recorder.isRecording()) {
             record(new FileChange(directory, change, tree), errno);
         }
-        FeedSession session = ADMITTED.get();
+        FeedSession session = admitted.get();
         if (session != null) {
-            ADMITTED.set(null);
+            admitted.set(null);
             session.sink(directory).after(change, errno, Reply.SILENT);
         }
         pair.after(change, errno, reply);

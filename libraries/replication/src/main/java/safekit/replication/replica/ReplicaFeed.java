@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.core.protocol.wire.ReplicaSignal;
+import safekit.core.replication.replica.FeedKind;
 import safekit.core.replication.replica.FeedStatus;
 import safekit.core.replication.replica.FeedStatus.Phase;
 import safekit.linux.concurrent.Deadline;
@@ -24,8 +25,8 @@ import safekit.replication.tree.FilePaths;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Sends a module's changes to its replica while this node runs the application, and keeps track of
- * what the replica lacks while it is the secondary. Thread-safe.
+ * Sends a module's changes to its replica, or to its history, while this node runs the application.
+ * While it is the secondary, it keeps track of what that store lacks. Thread-safe.
  */
 public final class ReplicaFeed {
     private static final Duration POLL = Duration.ofMillis(50);
@@ -37,6 +38,14 @@ public final class ReplicaFeed {
      */
     private static final Duration MAX_RETRY = Duration.ofMinutes(1);
 
+    /**
+     * A history takes a recovery point at most this share of the time, however slow its store is.
+     */
+    private static final int PAUSE_PER_POINT = 20;
+
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(15);
+
+    private final FeedKind kind;
     private final long source = ReplicaAddress.newId();
     private final ChangeRecorder recorder = new ChangeRecorder(ReplicaAddress.EXTENT_BYTES);
     private final TreeAccess tree;
@@ -59,6 +68,7 @@ public final class ReplicaFeed {
     private volatile String error = "";
     private volatile FeedStatus.@Nullable Congestion congestion;
     private volatile long pointMillis;
+    private volatile long storedMillis;
     private final AtomicLong requestedFlushes = new AtomicLong();
     private volatile long completedFlushes;
 
@@ -74,7 +84,12 @@ public final class ReplicaFeed {
      */
     @SuppressWarnings("exports") // Only the engine calls it.
     public ReplicaFeed(
-            TreeAccess tree, Sender pair, IntFunction<String> paths, Consumer<String> trace) {
+            FeedKind kind,
+            TreeAccess tree,
+            Sender pair,
+            IntFunction<String> paths,
+            Consumer<String> trace) {
+        this.kind = kind;
         this.tree = tree;
         this.pair = pair;
         this.paths = paths;
@@ -86,16 +101,17 @@ public final class ReplicaFeed {
         return new FeedSink(pairSink, directory, tree, recorder, () -> attached);
     }
 
-    /** The tree to which the secondary applies changes. */
+    /** The tree for changes that do not come through the mounts, such as the secondary's. */
     @SuppressWarnings("exports") // Only the engine calls it.
-    public TreeAccess recordingTree() {
-        return new RecordingTree(tree, recorder);
+    public TreeAccess recording(TreeAccess below) {
+        return new RecordingTree(below, recorder);
     }
 
     /** Called on the secondary, when everything before the primary's signal is applied. */
     public void follow(ReplicaSignal signal) {
         switch (signal) {
-            case ReplicaSignal.Point point -> recorder.begin(point.id());
+            case ReplicaSignal.Point point when FeedKind.ofPoint(point.id()) == kind ->
+                    recorder.begin(point.id());
             case ReplicaSignal.Stored(long id) -> recorder.confirm(id);
             default -> {}
         }
@@ -144,8 +160,18 @@ public final class ReplicaFeed {
 
     /** Returns whether the replica has stored a recovery point with all changes so far. */
     public boolean flush(Duration timeout) {
-        long request = requestedFlushes.incrementAndGet();
-        return Poll.until(timeout, POLL, () -> completedFlushes >= request);
+        long request = requestPoint();
+        return Poll.until(timeout, POLL, () -> pointFor(request) != 0);
+    }
+
+    /** Asks for a recovery point with all changes so far. Returns the number of the request. */
+    public long requestPoint() {
+        return requestedFlushes.incrementAndGet();
+    }
+
+    /** The time of a stored recovery point that satisfies the request; 0 until there is one. */
+    public long pointFor(long request) {
+        return completedFlushes >= request ? storedMillis : 0;
     }
 
     public FeedStatus status() {
@@ -172,8 +198,8 @@ public final class ReplicaFeed {
         Duration backoff = MIN_RETRY;
         for (Target next = nextOrEnd(); next != null; next = nextOrEnd()) {
             Target current = next;
-            long before = pointMillis;
-            boolean wasCostly = attempt(current) && pointMillis == before;
+            long before = storedMillis;
+            boolean wasCostly = attempt(current) && storedMillis == before;
             backoff =
                     wasCostly
                             ? Collections.min(List.of(backoff.multipliedBy(4), MAX_RETRY))
@@ -228,14 +254,26 @@ public final class ReplicaFeed {
 
     private void stream(FeedSession session, Duration interval) throws IOException {
         Bytes sent = Bytes.NONE;
+        long informed = -1;
         while (true) {
-            Deadline next = Deadline.after(interval);
+            long begun = System.nanoTime();
             long flushes = requestedFlushes.get();
+            long pairSession = pair.getWithLock(pair::replicaAwareSession);
+            // A new secondary has no base until the next point.
+            boolean isNeeded = flushes > completedFlushes || pairSession != informed;
             if (!configuration.equals(sent)) {
                 sent = configuration;
                 session.send(new ReplicaSignal.Configuration(sent));
+                isNeeded = true;
             }
-            storePoint(session);
+            if (isNeeded || kind == FeedKind.REPLICA || !recorder.isUnchanged()) {
+                storePoint(session, pairSession);
+                informed = pairSession;
+            } else {
+                pointMillis = System.currentTimeMillis(); // The last point still has everything.
+            }
+            Duration taken = Duration.ofNanos(System.nanoTime() - begun);
+            Deadline next = Deadline.after(pauseAfter(taken, interval));
             error = "";
             congestion = null;
             phase = Phase.STREAMING;
@@ -244,16 +282,26 @@ public final class ReplicaFeed {
         }
     }
 
+    private Duration pauseAfter(Duration taken, Duration interval) {
+        return kind == FeedKind.REPLICA
+                ? interval.minus(taken)
+                : Collections.min(
+                        List.of(
+                                Collections.max(
+                                        List.of(interval, taken.multipliedBy(PAUSE_PER_POINT))),
+                                MAX_PAUSE));
+    }
+
     /**
      * The two streams order concurrent changes differently. So the secondary gets two signals: the
      * point has every change before the first, and none after the second.
      */
-    private void storePoint(FeedSession session) throws IOException {
-        long id = ReplicaAddress.newId();
-        long pairSession = pair.getWithLock(pair::replicaAwareSession);
+    private void storePoint(FeedSession session, long pairSession) throws IOException {
+        long id = kind.pointId(ReplicaAddress.newId());
         publish(new ReplicaSignal.Point(id, 0), pairSession);
         awaitChangesInProgress(session);
-        pointMillis = session.storePoint(id);
+        storedMillis = session.storePoint(id);
+        pointMillis = storedMillis;
         awaitChangesInProgress(session);
         publish(new ReplicaSignal.Stored(id), pairSession);
     }

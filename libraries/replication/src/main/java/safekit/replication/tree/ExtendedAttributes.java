@@ -33,7 +33,7 @@ public final class ExtendedAttributes {
     }
 
     /** Reads all attributes, in the order of the file system. */
-    static List<ExtendedAttribute> of(int descriptor) throws IOException {
+    public static List<ExtendedAttribute> of(int descriptor) throws IOException {
         var all = new ArrayList<ExtendedAttribute>();
         for (Bytes name : names(descriptor)) {
             long buffer = Scratch.mine().value();

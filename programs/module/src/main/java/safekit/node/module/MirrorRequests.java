@@ -19,6 +19,7 @@ import safekit.node.module.replication.DataAnswer;
 import safekit.node.module.replication.DataQuestion;
 import safekit.node.module.replication.Replication;
 import safekit.node.order.BackupRequests;
+import safekit.node.order.HistoryWords;
 import safekit.node.order.ReplicaWords;
 
 /** Answers safeadmin's requests that are specific to mirrors: data, backups and failover. */
@@ -65,6 +66,7 @@ final class MirrorRequests {
                     ReplicaWords.STATUS,
                     ReplicaWords.FLUSH_AT_STOP ->
                     answer.accept(replica(words));
+            case HistoryWords.HISTORY -> answer.accept(history(words));
             default -> answer.accept(Requests.unknown(words));
         }
     }
@@ -72,6 +74,14 @@ final class MirrorRequests {
     private Answer replica(List<String> words) {
         try {
             return Answer.ok(replication.replica(words));
+        } catch (IOException e) {
+            return Answer.error(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Answer history(List<String> words) {
+        try {
+            return Answer.ok(replication.history(words.subList(1, words.size())));
         } catch (IOException e) {
             return Answer.error(String.valueOf(e.getMessage()));
         }

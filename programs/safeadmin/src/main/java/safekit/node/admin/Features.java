@@ -18,6 +18,7 @@ import safekit.node.admin.drill.DrillFeature;
 import safekit.node.admin.encryption.EncryptionFeature;
 import safekit.node.admin.files.FilesFeature;
 import safekit.node.admin.health.HealthFeature;
+import safekit.node.admin.history.HistoryFeature;
 import safekit.node.admin.imports.ImportFeature;
 import safekit.node.admin.init.InitFeature;
 import safekit.node.admin.mail.LocalMailFeature;
@@ -118,6 +119,8 @@ final class Features {
         health.addRisks(backup::risks);
         health.addRisks(replica::risks);
         metrics.add(replica.metrics());
+        metrics.add(
+                daemon.add(new HistoryFeature(context, board, store, restore, status))::addMetrics);
         daemon.add(
                 new InitFeature(
                         context, cluster, arbiter.changes(), config.changes(), imports, undecided));

@@ -66,6 +66,11 @@ public enum Metric {
     RESYNC_REMAINING_BYTES(GAUGE, "Bytes that the resync has yet to compare or send.", "module"),
     RESYNC_REMAINING_SECONDS(GAUGE, "Estimated time until the resync is complete.", "module"),
 
+    HISTORY_STREAMING(GAUGE, "Whether the history is receiving the changes.", "module"),
+    HISTORY_OLDEST_POINT_AGE_SECONDS(GAUGE, "How far back the history reaches.", "module"),
+    HISTORY_STORE_FREE_BYTES(GAUGE, "Free space in the history's store.", "module"),
+    HISTORY_STORE_SIZE_BYTES(GAUGE, "Current size of the history's store.", "module"),
+
     REPLICA_PROMOTED(GAUGE, "Whether the application has moved to its replica.", "module"),
     REPLICA_STREAMING(GAUGE, "Whether the replica is connected and has caught up.", "module"),
     REPLICA_POINT_AGE_SECONDS(GAUGE, "Age of the replica's newest recovery point.", "module"),

@@ -7,8 +7,9 @@ import safekit.core.web.SharedState;
 import safekit.core.web.SharedState.Entry;
 
 /**
- * The notification, bucket, backup and replica settings among the shared entries. When nodes that
- * were set up separately meet, only one keeps its web accounts, but both keep their targets.
+ * The notification, bucket, backup, history and replica settings among the shared entries. When
+ * nodes that were set up separately meet, only one keeps its web accounts, but both keep their
+ * targets.
  */
 public final class SharedTargets {
     public static final String PREFIX = "notification/";
@@ -18,6 +19,7 @@ public final class SharedTargets {
     public static final String PASSPHRASE = PREFIX + "passphrase/";
     public static final String BUCKET = "bucket/";
     public static final String BACKUP = "backup/";
+    public static final String HISTORY = "history/";
     public static final String REPLICA = "replica/";
 
     private SharedTargets() {}
@@ -64,6 +66,7 @@ public final class SharedTargets {
         return key.startsWith(PREFIX)
                 || key.startsWith(BUCKET)
                 || key.startsWith(BACKUP)
+                || key.startsWith(HISTORY)
                 || key.startsWith(REPLICA);
     }
 

@@ -15,6 +15,9 @@ import safekit.core.diagnostics.status.StatusEvaluator.ModuleVerdict;
  * stop on request, so the usual verdict would be a warning, with a start that may be refused.
  */
 public final class InterruptedRestore {
+    /** Follows the time in the ID of a recovery point that the pair's own history has. */
+    public static final String IN_HISTORY = "@history";
+
     private static final String INCOMPLETE = "incomplete";
     private static final String COMPLETE = "complete";
 
@@ -34,6 +37,10 @@ public final class InterruptedRestore {
      * Repeats the restore of the backup with this ID, or of the recovery point, whose ID is a time.
      */
     public static String command(String id, String module) {
+        if (id.endsWith(IN_HISTORY)) {
+            return "safekit point restore --at %s -m %s"
+                    .formatted(id.replace(IN_HISTORY, ""), module);
+        }
         return "safekit %s %s -m %s"
                 .formatted(
                         id.contains(":") ? "replica restore --at" : "backup restore", id, module);

@@ -66,6 +66,11 @@ public final class ReplicaLog {
         return confirmed.point;
     }
 
+    /** Whether there is a base, and nothing has changed since. */
+    public boolean isUnchanged() {
+        return confirmed.point != NONE && confirmed.changes.isEmpty();
+    }
+
     /** A copy of the changes since the base, or "everything" without one. */
     public Extents changes() {
         var copy = new Extents();

@@ -22,8 +22,6 @@ import safekit.core.ha.generation.OverwritePlan;
 import safekit.core.ha.mirror.Control;
 import safekit.core.ha.mirror.Effect;
 import safekit.core.ha.mirror.Event;
-import safekit.core.protocol.wire.Signal;
-import safekit.core.replication.volume.ReplicationFailure;
 import safekit.linux.clock.BootClock;
 import safekit.linux.fuse.FuseOptions;
 import safekit.linux.mount.WriteProtection;
@@ -38,7 +36,6 @@ import safekit.replication.ReplicationEngine;
 import safekit.replication.quarantine.Quarantines;
 import safekit.replication.settings.FrozenFiles;
 import safekit.replication.settings.ReplicationSettings;
-import safekit.replication.settings.Report;
 import safekit.replication.settings.ResyncStatistics;
 import safekit.replication.settings.StreamStatistics;
 
@@ -61,6 +58,7 @@ public final class DirectoryReplication implements Replication {
     private final WritebackVolumes writeback;
     private @Nullable ReplicationEngine engine;
     private @Nullable ReplicaRequests replica;
+    private @Nullable HistoryRequests history;
     private final FuseOptions options;
 
     /** The directories that {@link #served} has, which lag behind those of {@link #rfs}. */
@@ -137,8 +135,9 @@ public final class DirectoryReplication implements Replication {
                         served,
                         event -> raise(events, event),
                         BootClock::nanos,
-                        new ResyncLog());
+                        new ResyncLog(module, journal, served, quarantines, events, () -> rfs));
         replica = new ReplicaRequests(home, engine.replica());
+        history = new HistoryRequests(home, engine, settings);
     }
 
     @Override
@@ -146,7 +145,15 @@ public final class DirectoryReplication implements Replication {
         return Objects.requireNonNull(replica).answer(words);
     }
 
+    @Override
+    public String history(List<String> words) throws IOException {
+        return history().answer(words);
+    }
+
     private void raise(Events events, Event event) {
+        if (event instanceof Event.ControlReceived(long _, Control.Join _) && isRollingBack()) {
+            return; // The peer keeps its whole old state, and asks again.
+        }
         if (event instanceof Event.ReplicationFailed) {
             failed = true;
         }
@@ -161,6 +168,14 @@ public final class DirectoryReplication implements Replication {
             events.recovered();
         }
         events.raise(_ -> event);
+    }
+
+    private boolean isRollingBack() {
+        try {
+            return history != null && history.rollback().isPending();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the request for a rollback cannot be read", e);
+        }
     }
 
     @Override
@@ -185,7 +200,7 @@ public final class DirectoryReplication implements Replication {
                 to.copy(copy.session(), plan(copy.plan()), generation.get(), since);
             }
             case Effect.Receive(long session, OverwritePlan overwriting) -> {
-                protection();
+                prepareReceiving();
                 logResyncStart(overwriting.plan());
                 to.receive(
                         session,
@@ -209,9 +224,10 @@ public final class DirectoryReplication implements Replication {
     }
 
     /** Enables write protection, which must be in place before the first byte is received. */
-    private void protection() {
+    private void prepareReceiving() {
         try {
             served.protection();
+            history().rollback().discard();
         } catch (IOException e) {
             throw new UncheckedIOException("a replicated directory cannot be protected", e);
         }
@@ -294,6 +310,7 @@ public final class DirectoryReplication implements Replication {
             served.change(next);
             adopted = served.paths();
             Objects.requireNonNull(replica).endFeed();
+            history().endFeed();
         }
     }
 
@@ -306,7 +323,10 @@ public final class DirectoryReplication implements Replication {
     @Override
     public Move to(ModuleSetup next) throws IOException {
         ReplicationSettings by = RfsSettings.settings(next, rfs, settings.incarnation());
-        return () -> engine().move(by);
+        return () -> {
+            engine().move(by);
+            history().move(by);
+        };
     }
 
     @Override
@@ -427,9 +447,14 @@ public final class DirectoryReplication implements Replication {
     public void mount() throws IOException {
         quarantines.onCurrent();
         Objects.requireNonNull(events).recovered();
-        Objects.requireNonNull(replica).beforeMount();
         setWatched(false);
         adoptDirectories();
+        if (served.mounted() == 0 && history().rollback().isPending()) {
+            served.protection();
+            history().rollback().finish();
+        }
+        Objects.requireNonNull(replica).beforeMount();
+        history().beforeMount();
         writeback.choose(rfs, text -> journal.ofTask(Message.PRINT_EVENT.line(text).from("heart")));
         served.mount(
                 module,
@@ -465,6 +490,7 @@ public final class DirectoryReplication implements Replication {
         served.unmount(() -> probe.pending().isPresent());
         if (replica != null) {
             replica.afterUnmount(generation.get().guarded());
+            history().afterUnmount(generation.get().guarded());
         }
         adoptDirectories();
         if (!generation.get().guarded()) {
@@ -489,92 +515,11 @@ public final class DirectoryReplication implements Replication {
         }
     }
 
-    private ReplicationEngine engine() {
-        return Objects.requireNonNull(engine);
+    private HistoryRequests history() {
+        return Objects.requireNonNull(history);
     }
 
-    /** Writes the lines of a resync to the log. */
-    private final class ResyncLog implements Report {
-        @Override
-        public void updating(int directory) {
-            journal.trace("compares " + served.path(directory), 0);
-        }
-
-        @Override
-        public void copied(Sent sent) {
-            String what = sent.everything() ? "everything" : "what changed";
-            journal.trace(
-                    "brought %s over: compared %d bytes, sent %d of %d files"
-                            .formatted(what, sent.compared(), sent.bytes(), sent.files()),
-                    0);
-            shrink();
-        }
-
-        /**
-         * Shrinks the heap, which a resync grows to its limit. This pauses the process for 30 ms.
-         */
-        private static void shrink() {
-            System.gc();
-        }
-
-        @Override
-        public void received(Statistics s) {
-            if (s.files() > 0) {
-                long rate = Math.round(s.bytes() / 1024.0 / Math.max(s.seconds(), 0.001));
-                journal.write(
-                        Message.COPIED.line(s.bytes(), s.files(), Math.round(s.seconds()), rate),
-                        0);
-                shrink();
-            }
-        }
-
-        @Override
-        public boolean detailed() {
-            return rfs.resync().detail();
-        }
-
-        @Override
-        public void brought(safekit.core.replication.Path file) {
-            var path = new StringBuilder(served.path(file.root().generation()).toString());
-            file.names().forEach(name -> path.append('/').append(name));
-            journal.write(Message.FILE_COPIED.line(path), 0);
-        }
-
-        @Override
-        public void cannotReplicate(String why) {
-            String refusal = quarantines.refusal();
-            Objects.requireNonNull(events)
-                    .cannotReplicate(
-                            refusal.isEmpty()
-                                    ? ReplicationFailure.of(module, why)
-                                    : ReplicationFailure.ofQuarantine(module, refusal));
-        }
-
-        @Override
-        public void otherKey() {
-            journal.write(Message.TLS_HANDSHAKE_FAILED.line(), 0);
-        }
-
-        @Override
-        public void otherOwner(Signal.Owner owner, String here) {
-            String kind = owner.group() ? "group" : "user";
-            String number = Integer.toUnsignedString(owner.number());
-            journal.write(Message.OTHER_OWNER.line(kind, number, owner.name(), here), 0);
-        }
-
-        @Override
-        public void note(String sentence) {
-            journal.trace("replication: " + sentence, 0);
-        }
-
-        @Override
-        public void warn(String sentence) {
-            journal.write(Message.PRINT_EVENT.line(sentence).from("reintegre"), 0);
-        }
-
-        @Override
-        public String path(int directory) {
-            return served.path(directory).toString();
-        }
+    private ReplicationEngine engine() {
+        return Objects.requireNonNull(engine);
     }
 }

@@ -110,6 +110,11 @@ public interface Replication extends AutoCloseable {
         throw new IOException("the module replicates nothing");
     }
 
+    /** The same for the {@code HistoryWords}. */
+    default String history(List<String> words) throws IOException {
+        throw new IOException("the module replicates nothing");
+    }
+
     /** Writes the caches of the images, for as long as that is {@code wanted}. */
     default void syncImages(BooleanSupplier wanted) throws IOException {}
 

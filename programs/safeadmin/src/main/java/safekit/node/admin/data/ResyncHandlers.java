@@ -51,6 +51,14 @@ public record ResyncHandlers(DaemonContext context, Records records) {
         whileStopped(
                 module,
                 () -> {
+                    if (Files.exists(module.rollbackPatch())) {
+                        throw new CommandFailed(
+                                        Code.CONFLICT,
+                                        "a rollback of %s is not complete".formatted(module.name()))
+                                .advise(
+                                        "finish it with %s",
+                                        "safekit module start -m " + module.name());
+                    }
                     change(module, PolicyTransitions::opened);
                     DurableFile.write(module.opened(), "");
                     FreedDirectories.lift(directories(module));
@@ -79,6 +87,8 @@ public record ResyncHandlers(DaemonContext context, Records records) {
                                         (isUnrelated ? known.forgotten() : known)
                                                 .logInvalid()
                                                 .receiving()));
+        Files.deleteIfExists(module.rollbackPatch());
+        DurableFile.syncDirectory(module.userVar());
     }
 
     /**

@@ -122,6 +122,7 @@ final class InitPlan {
     private void examine(boolean confirmed) throws IOException, CommandFailed {
         if (objections.isEmpty()) {
             lines.addAll(new ProtectionQuestions(answers).plan());
+            lines.addAll(new HistoryOffer(context, answers, call).plan());
         }
         if (answers.template().imports()) {
             if (objections.isEmpty()) {

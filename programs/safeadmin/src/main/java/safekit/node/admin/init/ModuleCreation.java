@@ -194,6 +194,7 @@ public record ModuleCreation(
             throw failed;
         }
         new UndecidedFile(context.home().module(module)).write(plan.undecided());
+        new HistoryOffer(context, answers, call).enable();
         advise(module, answers.template().imports(), call);
         var monitoring = new MonitoringQuestions(answers);
         if (monitoring.wantsDrill() && !inDialog) {

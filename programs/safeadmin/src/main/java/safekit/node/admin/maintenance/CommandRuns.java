@@ -109,8 +109,10 @@ public record CommandRuns(
     /**
      * Prepares the module for a package transaction, if that affects its application and is not
      * part of a {@code maintenance run}. A package manager cannot be refused, so any state will do.
+     *
+     * @return whether the affected application runs on this node
      */
-    public void beginPackages(
+    public boolean beginPackages(
             ModuleHome module,
             List<String> transaction,
             ProcessIdentity owner,
@@ -121,7 +123,7 @@ public record CommandRuns(
         RunRecord current = RunRecord.read(module);
         if ((current != null && !current.ended() && current.kind() == Kind.COMMAND)
                 || !packages.areAffectedBy(modules.requiredConfig(name), transaction)) {
-            return;
+            return false;
         }
         if (!serves(name)) {
             RunRecord run = record(Kind.STANDBY_PACKAGES, module, owner, author);
@@ -130,7 +132,7 @@ public record CommandRuns(
                 reporter.warn(
                         name
                                 + ": the application stays stopped on this node. Changes to write-protected directories are discarded.");
-                return;
+                return false;
             }
             // The node has just become primary, so its start scripts may be running already.
             List<String> _ = ServiceGuard.restore(module, run);
@@ -147,6 +149,7 @@ public record CommandRuns(
                         state -> state.substate() != Substate.Transient,
                         QUIET_SECONDS,
                         reporter);
+        return true;
     }
 
     private RunRecord record(Kind kind, ModuleHome module, ProcessIdentity owner, String author)

@@ -10,6 +10,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Operation;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.HistoryOperations;
 import safekit.api.catalog.MaintenanceOperations;
 import safekit.api.catalog.ModuleOperations;
 import safekit.api.control.OverlayDirectories;
@@ -132,7 +133,12 @@ record MaintenanceHandlers(DaemonContext context, MaintenanceKeeper keeper, Comm
             throws IOException, CommandFailed {
         for (ModuleHome module : selected(call)) {
             try {
-                runs.beginPackages(module, packages, owner, call.author(), call);
+                if (runs.beginPackages(module, packages, owner, call.author(), call)) {
+                    var mark = HistoryOperations.MARK.forModule(module.name());
+                    var _ =
+                            context.handlers()
+                                    .invoke(mark.with(HistoryOperations.OCCASION, "upgrade"), call);
+                }
             } catch (IOException | CommandFailed e) {
                 call.warn(
                         "%s could not be prepared: %s. Afterwards, run: safekit status"

@@ -5,10 +5,10 @@ import safekit.api.CommandFailed;
 import safekit.linux.file.PinnedPath;
 
 /** Puts a failure into a sentence for an administrator. */
-final class Failures {
+public final class Failures {
     private Failures() {}
 
-    static String reason(Exception e) {
+    public static String reason(Exception e) {
         if (e instanceof CommandFailed failed) {
             return failed.sentence();
         }

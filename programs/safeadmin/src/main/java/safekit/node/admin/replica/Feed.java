@@ -15,7 +15,7 @@ import safekit.node.home.ModuleHome;
 import safekit.node.order.ReplicaWords;
 
 /** The feed of a module that runs on this node. */
-record Feed(Nodes nodes, ModuleHome module) {
+public record Feed(Nodes nodes, ModuleHome module) {
     /** Starts to send, or goes on if nothing has changed. */
     FeedStatus sendTo(String node, int port, ReplicaPlan plan) throws IOException, CommandFailed {
         packConfiguration();
@@ -31,9 +31,12 @@ record Feed(Nodes nodes, ModuleHome module) {
                         .words());
     }
 
-    /** The archive gets the time of the configuration that it was made from. */
     void packConfiguration() throws IOException {
-        Path archive = module.replicaArchive();
+        packConfiguration(module, module.replicaArchive());
+    }
+
+    /** The archive gets the time of the configuration that it was made from. */
+    public static void packConfiguration(ModuleHome module, Path archive) throws IOException {
         synchronized (Feed.class) {
             FileTime configured = Files.getLastModifiedTime(module.safeconf());
             if (Files.notExists(archive)

@@ -150,7 +150,7 @@ record MoveHandlers(Site site, Moves moves) {
 
     private static @Nullable ModuleConfig pairsConfig(ReplicaPlan plan) {
         try {
-            return PointTransfer.config(StoreVolume.of(plan).open().newest(), plan.module());
+            return PointArchive.config(StoreVolume.of(plan).open().newest(), plan.module());
         } catch (IOException | CommandFailed _) {
             return null; // The plan of that module reports this.
         }

@@ -12,6 +12,7 @@ import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.Result;
 import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.HistoryOperations;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.catalog.ReplicaOperations;
 import safekit.api.monitoring.NodeStatus;
@@ -30,10 +31,10 @@ import safekit.node.setup.ActiveCluster;
 import safekit.node.socket.HostNames;
 
 /** Reaches the nodes of both sites. They use the lan that has all nodes. */
-record Nodes(DaemonContext context) {
-    static final Duration QUERY_TIMEOUT = Duration.ofSeconds(15);
+public record Nodes(DaemonContext context) {
+    public static final Duration QUERY_TIMEOUT = Duration.ofSeconds(15);
 
-    String own() throws CommandFailed {
+    public String own() throws CommandFailed {
         return context.cluster().required().ownNode();
     }
 
@@ -68,7 +69,7 @@ record Nodes(DaemonContext context) {
         return HostNames.address(node(own()).ownAddress()).getHostAddress();
     }
 
-    int keyId(ReplicaPlan plan) throws IOException, CommandFailed {
+    public int keyId(ReplicaPlan plan) throws IOException, CommandFailed {
         Cluster cluster = context.cluster().required();
         return new ActiveCluster(cluster.config(), 0, cluster.key()).keyOfReplica(plan.node()).id();
     }
@@ -119,11 +120,11 @@ record Nodes(DaemonContext context) {
         return member(node, QUERY_TIMEOUT).condition(module);
     }
 
-    boolean isOnline(String node) {
+    public boolean isOnline(String node) {
         return !context.members().unreachable().containsKey(node);
     }
 
-    <R extends Record & Result> R ask(String node, Arguments<R> query, Duration timeout)
+    public <R extends Record & Result> R ask(String node, Arguments<R> query, Duration timeout)
             throws IOException, CommandFailed {
         return context.client().ask(node, query, timeout);
     }
@@ -132,7 +133,7 @@ record Nodes(DaemonContext context) {
      * Runs a step that must not end when the administrator's connection does. It takes as long as
      * the module's scripts do; TCP keepalive ends it if the node is lost.
      */
-    void run(String node, Arguments<?> step) throws IOException, CommandFailed {
+    public void run(String node, Arguments<?> step) throws IOException, CommandFailed {
         try {
             String _ = context.client().run(node, step);
         } catch (CommandFailed failed) {
@@ -145,21 +146,30 @@ record Nodes(DaemonContext context) {
         run(node, ControlOperations.WAITSTOP.forModule(module));
     }
 
+    /** Another node may be in another time zone. */
+    public static <R extends Result> Arguments<R> withAbsoluteTimes(Arguments<R> arguments)
+            throws CommandFailed {
+        Arguments<R> absolute = arguments;
+        for (var time :
+                List.of(ReplicaOperations.AT, ReplicaOperations.BEFORE, HistoryOperations.SINCE)) {
+            if (arguments.operation().parameters().stream()
+                            .anyMatch(each -> each.key().equals(time.key()))
+                    && arguments.has(time)) {
+                absolute = absolute.with(time, PointChoice.past(arguments.get(time)).toString());
+            }
+        }
+        return absolute;
+    }
+
     /** Runs the call on another node, with its output. */
-    void forward(String node, Call call) throws IOException, CommandFailed {
+    public void forward(String node, Call call) throws IOException, CommandFailed {
         try (NodeSession session = context.client().sessions(call).open(node)) {
             var error = new StringBuilder();
             Arguments<?> plain =
-                    call.arguments()
+                    withAbsoluteTimes(call.arguments())
                             .with(Common.OUTPUT, null)
                             .with(Common.DETACH, null)
                             .with(Common.TERMINAL, null);
-            for (var time : List.of(ReplicaOperations.AT, ReplicaOperations.BEFORE)) {
-                if (plain.operation().parameters().contains(time) && call.has(time)) {
-                    // The other node may be in another time zone.
-                    plain = plain.with(time, PointChoice.past(call.get(time)).toString());
-                }
-            }
             int code =
                     session.ask(
                             call.request(plain),

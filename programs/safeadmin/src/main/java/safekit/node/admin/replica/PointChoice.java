@@ -21,7 +21,7 @@ import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.replica.store.PointStore;
 
 /** Finds the recovery point that an administrator means. */
-final class PointChoice {
+public final class PointChoice {
     private static final Pattern AGO = Pattern.compile("-?(\\d{1,6}) ?(s|m|min|h|d)( ago)?");
     private static final Pattern TYPED =
             Pattern.compile(
@@ -71,7 +71,7 @@ final class PointChoice {
     }
 
     /** A time in the future is most likely meant for another day or time zone. */
-    static Instant past(String typed) throws CommandFailed {
+    public static Instant past(String typed) throws CommandFailed {
         ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
         Instant time = parse(typed, now);
         CommandFailed.require(
@@ -85,6 +85,15 @@ final class PointChoice {
      * @param times of all points, the newest first
      */
     static String time(List<String> times, Call call) throws CommandFailed {
+        return time(times, call, "replica", "replica list");
+    }
+
+    /**
+     * @param store what has the points
+     * @param listing the command that shows them
+     */
+    public static String time(List<String> times, Call call, String store, String listing)
+            throws CommandFailed {
         Stream<String> matching = times.stream();
         String wanted = "yet";
         if (call.has(ReplicaOperations.POINT)) {
@@ -101,13 +110,13 @@ final class PointChoice {
         var missing =
                 new CommandFailed(
                         Code.NOT_FOUND,
-                        "the replica of %s has no recovery point %s"
-                                .formatted(call.module(), wanted));
+                        "the %s of %s has no recovery point %s"
+                                .formatted(store, call.module(), wanted));
         return matching.findFirst()
                 .orElseThrow(() ->
                         missing.advise(
                                 "%s shows what it has",
-                                "safekit replica list -m " + call.module()));
+                                "safekit %s -m %s".formatted(listing, call.module())));
     }
 
     static RecoveryPoint in(PointStore store, Call call) throws IOException, CommandFailed {

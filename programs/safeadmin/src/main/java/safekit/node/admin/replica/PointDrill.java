@@ -36,7 +36,7 @@ import safekit.node.local.Reporter;
  * {@code replica drill}: configures the site module as a promotion would, and runs it in the
  * sandbox of isolated drills.
  */
-record PointDrill(Site site) {
+public record PointDrill(Site site) {
     private static final System.Logger LOG = System.getLogger(PointDrill.class.getName());
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final int MAX_TIMEOUT_SECONDS = 86_400;
@@ -190,7 +190,7 @@ record PointDrill(Site site) {
     }
 
     /** Why a drill was refused or has not passed; empty if it has. */
-    static String failure(DrillReply reply) {
+    public static String failure(DrillReply reply) {
         IsolatedDrillRecord result = reply.sandbox();
         return Optional.ofNullable(result == null ? reply.finding() : result.drill().failure())
                 .map(ProblemCodec::parse)

@@ -495,12 +495,13 @@ record SetupHandlers(
                 call.warnWithLabel("the newest point stays, until the pair has sent a later one");
             }
         }
+        int deleted = 0;
         for (RecoveryPoint each : old) {
-            store.delete(each);
+            deleted += store.delete(each) ? 1 : 0;
         }
         Tool.run("btrfs", "filesystem", "sync", store.root());
         call.step(
                 "Recovery points deleted: %d. Their space becomes free in the background"
-                        .formatted(old.size()));
+                        .formatted(deleted));
     }
 }

@@ -13,6 +13,7 @@ import safekit.api.Problem.Code;
 import safekit.api.backup.RestorePlan;
 import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.HistoryOperations;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.catalog.ReplicationOperations;
 import safekit.api.monitoring.ClusterStatus;
@@ -229,6 +230,12 @@ public final class Restore {
                 work.delete();
                 throw unchanged;
             }
+            var _ =
+                    handlers.invoke(
+                            HistoryOperations.MARK
+                                    .forModule(module)
+                                    .with(HistoryOperations.OCCASION, "restore"),
+                            call);
             marks.setInProgress(module, true);
             kept = keep(data, work, source, runs, call);
             replace(data, work, kept, call);

@@ -119,6 +119,7 @@ final class RestoreMarks implements ProblemBoard.Source {
 
     void beginReplacement(String module, Replacement replacement) throws IOException {
         DurableFile.write(file(module), replacement.backup() + "\n" + replacement.kept() + "\n");
+        Files.deleteIfExists(mirrors.context().home().module(module).rollbackPatch());
     }
 
     /** If a crash brought the file back, the next restore would not keep the current data. */

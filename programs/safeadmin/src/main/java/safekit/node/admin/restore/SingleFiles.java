@@ -31,6 +31,25 @@ public final class SingleFiles {
      */
     public static FileSelection select(Call call, @Nullable ModuleConfig config, SavedImages saved)
             throws IOException, CommandFailed {
+        return select(
+                call.get(BackupOperations.ONLY).stream()
+                        .map(each -> Path.of("/", each).normalize().toString())
+                        .toList(),
+                config,
+                saved);
+    }
+
+    /** Where the entries of a directory are. Those of an image's directory are inside the image. */
+    public static FileSelection selectContent(
+            String directory, @Nullable ModuleConfig config, SavedImages saved)
+            throws IOException, CommandFailed {
+        return select(
+                List.of(directory.endsWith("/") ? directory : directory + "/"), config, saved);
+    }
+
+    private static FileSelection select(
+            List<String> paths, @Nullable ModuleConfig config, SavedImages saved)
+            throws IOException, CommandFailed {
         var directories = new ArrayList<String>();
         var images = new ArrayList<String>();
         for (ReplicatedDirectory each :
@@ -42,9 +61,7 @@ public final class SingleFiles {
         }
         var selection =
                 FileSelection.of(
-                        call.get(BackupOperations.ONLY).stream()
-                                .map(each -> Path.of("/", each).normalize().toString())
-                                .toList(),
+                        paths,
                         directories,
                         images,
                         config == null ? ApplicationKind.of(Map.of(), List.of()) : config.kind());

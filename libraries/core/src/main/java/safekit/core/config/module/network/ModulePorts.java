@@ -16,6 +16,11 @@ public final class ModulePorts {
         return port(5600, 4, moduleId);
     }
 
+    /** The TCP port on which a node of the pair receives the history. */
+    public static int history(int moduleId) {
+        return replication(moduleId) + 1;
+    }
+
     /**
      * The UDP port on which the nodes of a farm watch each other. Three ports are reserved for each
      * module.

@@ -23,6 +23,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ChangeOperations;
+import safekit.api.catalog.HistoryOperations;
 import safekit.api.catalog.InitOperations;
 import safekit.api.control.ChangePlan;
 import safekit.api.control.Interruption;
@@ -492,6 +493,12 @@ public final class ChangeHandlers {
         }
         try {
             ChangePlan plan = plan(review, change, call);
+            if (change != null && call.operation().equals(ChangeOperations.UPDATE)) {
+                var mark = HistoryOperations.MARK.forModule(call.module());
+                var _ =
+                        context.handlers()
+                                .invoke(mark.with(HistoryOperations.OCCASION, "update"), call);
+            }
             if (change != null) {
                 change.preparation().run(call);
             }

@@ -154,6 +154,13 @@ public record Firewall(Home home) {
     }
 
     /**
+     * @param port null if this node keeps no history of the module
+     */
+    public void setHistoryPort(String module, @Nullable Integer port) throws IOException {
+        setPort("history." + module, port);
+    }
+
+    /**
      * @param port null while the web service is not set up
      */
     public void setWebPort(@Nullable Integer port) throws IOException {

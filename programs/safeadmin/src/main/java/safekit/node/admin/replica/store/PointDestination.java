@@ -25,6 +25,9 @@ import safekit.replication.replica.Destination;
 
 /** Receives into the working copy of a store, and adds its recovery points. */
 public final class PointDestination implements Destination {
+    public static final String STORE_FULL =
+            "its store is full, and safekit status shows how to make room";
+
     /** btrfs stores an attribute in one tree node, which has 16 KiB with its headers. */
     private static final int MAX_ATTRIBUTE_BYTES = 16_228;
 
@@ -120,8 +123,7 @@ public final class PointDestination implements Destination {
     @Override
     public void requireSpace() throws IOException {
         if (store.fill() == PointRetention.Space.FULL) {
-            throw new IOException(
-                    "its store is full. Enlarge it, or delete recovery points with safekit replica prune");
+            throw new IOException(STORE_FULL);
         }
     }
 

@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import safekit.core.replication.replica.PointRetention;
 import safekit.core.replication.replica.RecoveryPoint;
@@ -15,11 +18,16 @@ import safekit.node.admin.platform.module.OptionalFiles;
 import safekit.node.admin.restore.PromotedCopies;
 
 /**
- * The btrfs subvolumes of one replica (docs/protocol/files.md). Each has the replicated directories
+ * The trees of one replica or history (docs/protocol/files.md). Each has the replicated directories
  * at their full paths, and the module's configuration.
  */
 public record PointStore(Path root) {
     public static final String CONFIGURATION = "safekit-configuration";
+
+    /** How many readers each point has; {@link #DELETING} while it is being deleted. */
+    private static final Map<Path, Integer> READERS = new ConcurrentHashMap<>();
+
+    private static final int DELETING = -1;
 
     /** What the receiver writes to. It is inconsistent during a catch-up. */
     Path work() {
@@ -94,29 +102,29 @@ public record PointStore(Path root) {
         if (Files.notExists(work())) {
             List<RecoveryPoint> points = points();
             if (points.isEmpty()) {
-                Tool.run("btrfs", "subvolume", "create", work());
+                Snapshots.of(root).create(work());
             } else {
                 rollBack(points.getFirst());
             }
         }
     }
 
-    void rollBack(RecoveryPoint point) throws IOException {
+    /** Replaces the working copy. No receiver of another process may run. */
+    public void rollBack(RecoveryPoint point) throws IOException {
         replaceWork(of(point));
     }
 
     void replaceWork(Path tree) throws IOException {
-        deleteSubvolume(work());
-        Tool.run("btrfs", "subvolume", "snapshot", tree, work());
+        deleteTree(work());
+        copy(tree, work(), true);
     }
 
-    /** A snapshot is durable when btrfs returns. */
     RecoveryPoint addPoint(Path tree, long epochMillis, long id) throws IOException {
         List<RecoveryPoint> points = points();
         var point =
                 new RecoveryPoint(
                         points.isEmpty() ? 1 : points.getFirst().number() + 1, epochMillis, id);
-        Tool.run("btrfs", "subvolume", "snapshot", "-r", tree, of(point));
+        copy(tree, of(point), false);
         return point;
     }
 
@@ -137,20 +145,74 @@ public record PointStore(Path root) {
     }
 
     public void thin(int keepHours) throws IOException {
+        thin(keepHours, Set.of());
+    }
+
+    /**
+     * @param spared the numbers of points that must stay
+     */
+    public void thin(int keepHours, Set<Long> spared) throws IOException {
         for (RecoveryPoint each : PointRetention.expired(points(), keepHours, fill())) {
-            delete(each);
+            if (!spared.contains(each.number())) {
+                delete(each);
+            }
         }
     }
 
-    public void delete(RecoveryPoint point) throws IOException {
-        deleteSubvolume(of(point));
+    /** Leaves a point that is being read, and returns false then. */
+    public boolean delete(RecoveryPoint point) throws IOException {
+        if (READERS.putIfAbsent(of(point), DELETING) != null) {
+            return false;
+        }
+        try {
+            deleteTree(of(point));
+            return true;
+        } finally {
+            READERS.remove(of(point));
+        }
+    }
+
+    public boolean hasTrash() throws IOException {
+        return !OptionalFiles.list(root.resolve(Snapshots.TRASH), "*").isEmpty();
+    }
+
+    /** Frees the space of deleted trees, where the file system does not do that by itself. */
+    public void emptyTrash() throws IOException {
+        for (Path each : OptionalFiles.list(root.resolve(Snapshots.TRASH), "*")) {
+            // A working copy may have immutable files. chattr reports links, which have no flags.
+            Tool.runUnlimited(
+                    "sh",
+                    "-c",
+                    "rm -rf \"$0\" 2>/dev/null || { chattr -R -f -ia \"$0\"; rm -rf \"$0\"; }",
+                    each);
+        }
+    }
+
+    /** A recovery point that this process does not delete until this is closed. */
+    public record Reading(Path tree) implements AutoCloseable {
+        @Override
+        public void close() {
+            READERS.computeIfPresent(tree, (_, count) -> count == 1 ? null : count - 1);
+        }
+    }
+
+    public Reading read(RecoveryPoint point) throws IOException {
+        var reading = new Reading(of(point));
+        if (READERS.merge(reading.tree, 1, (count, _) -> count == DELETING ? count : count + 1)
+                != DELETING) {
+            if (Files.exists(reading.tree)) {
+                return reading;
+            }
+            reading.close();
+        }
+        throw new IOException("the recovery point of %s has just expired".formatted(point.time()));
     }
 
     /** A private copy of a recovery point, which outlasts the thinning of the history. */
-    public record Pin(Path tree) implements PromotedCopies.Copy {
+    public record Pin(PointStore store, Path tree) implements PromotedCopies.Copy {
         @Override
         public void close() throws IOException {
-            deleteSubvolume(tree);
+            store.deleteTree(tree);
         }
     }
 
@@ -159,8 +221,11 @@ public record PointStore(Path root) {
     }
 
     public Pin pin(Path tree) throws IOException {
-        var pin = new Pin(pins().resolve(ProcessHandle.current().pid() + "-" + UUID.randomUUID()));
-        Tool.run("btrfs", "subvolume", "snapshot", tree, pin.tree);
+        var pin =
+                new Pin(
+                        this,
+                        pins().resolve(ProcessHandle.current().pid() + "-" + UUID.randomUUID()));
+        copy(tree, pin.tree, true);
         return pin;
     }
 
@@ -169,13 +234,13 @@ public record PointStore(Path root) {
         for (Path pin : OptionalFiles.list(pins(), "*")) {
             if (!String.valueOf(pin.getFileName())
                     .startsWith(ProcessHandle.current().pid() + "-")) {
-                deleteSubvolume(pin);
+                deleteTree(pin);
             }
         }
     }
 
     public void promote(RecoveryPoint point) throws IOException {
-        Tool.run("btrfs", "subvolume", "snapshot", of(point), promoted());
+        copy(of(point), promoted(), true);
     }
 
     /**
@@ -185,7 +250,7 @@ public record PointStore(Path root) {
     public void demote(long epochMillis) throws IOException {
         if (Files.exists(promoted())) {
             rollBack(addPoint(promoted(), epochMillis, RecoveryPoint.KEPT));
-            deleteSubvolume(promoted());
+            deleteTree(promoted());
             Tool.run("sync", "-f", root);
         }
     }
@@ -193,23 +258,21 @@ public record PointStore(Path root) {
     void deleteAll() throws IOException {
         Files.deleteIfExists(compareAll());
         Files.deleteIfExists(skipped());
-        deleteSubvolume(work());
-        deleteSubvolume(promoted());
+        deleteTree(work());
+        deleteTree(promoted());
         for (Path directory : List.of(pins(), history())) {
             for (Path each : OptionalFiles.list(directory, "*")) {
-                deleteSubvolume(each);
+                deleteTree(each);
             }
             Files.deleteIfExists(directory);
         }
     }
 
-    private static void deleteSubvolume(Path path) throws IOException {
-        try {
-            Tool.run("btrfs", "subvolume", "delete", path);
-        } catch (IOException e) {
-            if (!Files.notExists(path)) {
-                throw e;
-            }
-        }
+    private void copy(Path tree, Path copy, boolean isWritable) throws IOException {
+        Snapshots.of(root).copy(root, tree, copy, isWritable);
+    }
+
+    private void deleteTree(Path tree) throws IOException {
+        Snapshots.of(root).delete(root, tree);
     }
 }

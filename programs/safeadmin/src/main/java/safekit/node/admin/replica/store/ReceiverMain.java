@@ -66,7 +66,7 @@ public final class ReceiverMain {
                     if (!text.equals(LAST_TRACE.getAndSet(text))) {
                         LOG.log(
                                 System.Logger.Level.INFO,
-                                "replica of {0}: {1}",
+                                "recovery points of {0}: {1}",
                                 plan.module(),
                                 text);
                     }
@@ -79,7 +79,11 @@ public final class ReceiverMain {
             SqliteLibrary.prepare(module.userVar().resolve("native"));
             destination = new ModuleDestination(module, order.failback(), order.discard(), trace);
         }
-        var address = new InetSocketAddress(InetAddress.ofLiteral(order.address()), order.port());
+        var address =
+                order.address().isEmpty()
+                        ? new InetSocketAddress(order.port())
+                        : new InetSocketAddress(
+                                InetAddress.ofLiteral(order.address()), order.port());
         var _ =
                 new ReplicaReceiver(
                         new ReplicaAddress(

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.replication.replica.ReplicaPlan;
+import safekit.linux.file.CopyOnWrite;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileStatus;
 import safekit.linux.file.FileTree;
@@ -18,12 +18,11 @@ import safekit.linux.file.VolumeSpace;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountCalls;
 import safekit.linux.mount.MountTable;
-import safekit.linux.process.Program;
 import safekit.node.disk.PrivateFile;
 
 /**
- * The btrfs file system of a store: the one that has its directory, or else one in a file beside
- * it.
+ * The file system of a store. It is in a file beside the store's directory, unless that is a
+ * replica's and on btrfs.
  */
 public record StoreVolume(Path root) {
     private static final long GIB = 1L << 30;
@@ -33,8 +32,16 @@ public record StoreVolume(Path root) {
         return new StoreVolume(Path.of(plan.directory(), plan.module()));
     }
 
-    private Path file() {
-        return root.resolveSibling(root.getFileName() + ".btrfs");
+    private Snapshots kind() {
+        return Files.exists(file(Snapshots.XFS)) ? Snapshots.XFS : Snapshots.BTRFS;
+    }
+
+    public Path file() {
+        return file(kind());
+    }
+
+    private Path file(Snapshots kind) {
+        return root.resolveSibling(root.getFileName() + "." + kind.type);
     }
 
     /**
@@ -44,6 +51,38 @@ public record StoreVolume(Path root) {
      */
     public void prepare(@Nullable Integer gibibytes) throws IOException, CommandFailed {
         requireBtrfs();
+        createMountPoint();
+        if (Files.exists(file())) {
+            mount();
+            if (gibibytes != null) {
+                enlarge(gibibytes * GIB);
+            }
+        } else if (!containingMount().type().equals("btrfs")) {
+            create(
+                    Snapshots.BTRFS,
+                    gibibytes == null
+                            ? Math.max(1, freeOutside() / 2 / GIB) * GIB
+                            : gibibytes * GIB);
+            mount();
+        }
+        initialize();
+    }
+
+    /**
+     * Creates the store in a file of this size, unless it has one. On the volume itself, its space
+     * would have no limit, and its snapshots would delay the application's syncs.
+     */
+    public void prepareFile(long bytes) throws IOException, CommandFailed {
+        Snapshots kind = Files.exists(file()) ? null : usableKind();
+        createMountPoint();
+        if (kind != null) {
+            create(kind, bytes);
+        }
+        mount();
+        initialize();
+    }
+
+    private void createMountPoint() throws IOException, CommandFailed {
         // btrfs takes paths. A store of an earlier release can still be enlarged.
         PinnedPath.Writer writer = PinnedPath.otherWriter(root).orElse(null);
         if (writer != null && !isInUse()) {
@@ -59,18 +98,9 @@ public record StoreVolume(Path root) {
         try (PinnedPath point = PinnedPath.createDirectories(root, 0700)) {
             point.setMode(0700);
         }
-        if (Files.exists(file())) {
-            mount();
-            if (gibibytes != null) {
-                enlarge(gibibytes * GIB);
-            }
-        } else if (!containingMount().type().equals("btrfs")) {
-            create(
-                    gibibytes == null
-                            ? Math.max(1, freeOutside() / 2 / GIB) * GIB
-                            : gibibytes * GIB);
-            mount();
-        }
+    }
+
+    private void initialize() throws IOException {
         try (PinnedPath store = pin(root)) {
             store.setMode(0700);
             new PointStore(store.path()).initialize();
@@ -104,42 +134,57 @@ public record StoreVolume(Path root) {
     }
 
     private static void requireBtrfs() throws IOException, CommandFailed {
-        if (!succeeds("grep -qw btrfs /proc/filesystems || modprobe btrfs")) {
+        if (!Snapshots.BTRFS.isInKernel()) {
             throw new CommandFailed(
                             Code.UNSUPPORTED,
                             "its kernel has no btrfs, which keeps the recovery points")
                     .advise("use a node with Debian, Ubuntu or SUSE; RHEL has no btrfs");
         }
-        if (!succeeds("btrfs --version && mkfs.btrfs --version")) {
+        if (!Snapshots.BTRFS.isInstalled()) {
             throw new CommandFailed(Code.UNSUPPORTED, "the program btrfs is missing")
                     .advise("install the package btrfs-progs");
         }
     }
 
-    private static boolean succeeds(String script) throws IOException {
-        return Program.of("sh", "-c", script).run(Duration.ofMinutes(1)).succeeded();
+    private static Snapshots usableKind() throws IOException, CommandFailed {
+        for (Snapshots each : Snapshots.values()) {
+            if (each.isInstalled() && each.isInKernel()) {
+                return each;
+            }
+        }
+        throw new CommandFailed(
+                        Code.UNSUPPORTED, "it can create neither a btrfs nor an XFS file system")
+                .advise(
+                        "install the package %s there"
+                                .formatted(
+                                        (Snapshots.BTRFS.isInKernel()
+                                                        ? Snapshots.BTRFS
+                                                        : Snapshots.XFS)
+                                                .packageName));
     }
 
     /**
-     * The file is allocated and never trimmed, because btrfs does not survive a full volume beneath
-     * it.
+     * The file is allocated and never trimmed, because a file system does not survive a full volume
+     * beneath it.
      */
-    private void create(long bytes) throws IOException, CommandFailed {
-        Path draft = Path.of(file() + ".new");
+    private void create(Snapshots kind, long bytes) throws IOException, CommandFailed {
+        Path draft = Path.of(file(kind) + ".new");
         Files.deleteIfExists(draft);
         requireFree(bytes);
         try {
             PrivateFile.ensure(draft);
+            CopyOnWrite.disable(draft);
             Tool.run("fallocate", "-l", bytes, draft);
-            Tool.run("mkfs.btrfs", "--quiet", "--nodiscard", draft);
-            Files.move(draft, file());
+            kind.format(draft);
+            Files.move(draft, file(kind));
             DurableFile.syncDirectory(FileTree.parent(root));
         } finally {
             Files.deleteIfExists(draft);
         }
     }
 
-    private void enlarge(long bytes) throws IOException, CommandFailed {
+    /** The store must be open. */
+    public void enlarge(long bytes) throws IOException, CommandFailed {
         try (PinnedPath image = pin(file());
                 PinnedPath store = pin(root)) {
             long size = Files.size(image.path());
@@ -150,7 +195,7 @@ public record StoreVolume(Path root) {
             Tool.run("fallocate", "-l", bytes, image.path());
             FileTree.sync(image.path());
             Tool.run("losetup", "--set-capacity", containingMount().source());
-            Tool.run("btrfs", "filesystem", "resize", "max", store.path());
+            kind().grow(store.path());
         }
     }
 
@@ -164,7 +209,7 @@ public record StoreVolume(Path root) {
         }
     }
 
-    private long freeOutside() throws IOException {
+    public long freeOutside() throws IOException {
         return VolumeSpace.of(FileTree.parent(root)).freeBytes();
     }
 
@@ -180,7 +225,7 @@ public record StoreVolume(Path root) {
         }
         if (!store.exists()) {
             throw new IOException(
-                    "there is no store in %s. Mount its volume, or create a new one with safekit replica add"
+                    "there is no store in %s. Mount its volume, or create a new one with safekit replica add or safekit point enable"
                             .formatted(root));
         }
         pin(root).close();
@@ -206,7 +251,7 @@ public record StoreVolume(Path root) {
             if (devices.lines().map(String::strip).noneMatch(device::equals)) {
                 throw new IOException(image + " has been replaced while it was opened");
             }
-            MountCalls.mount(device, root, "btrfs", MS_NOATIME, "nodiscard");
+            MountCalls.mount(device, root, kind().type, MS_NOATIME, "nodiscard");
         } finally {
             Tool.run("losetup", "--detach", device); // Takes effect when the last user is gone.
         }

@@ -15,8 +15,17 @@ public final class Tool {
 
     /** Fails with the program's error output. */
     public static String run(Object... words) throws IOException {
+        return run(TIMEOUT, words);
+    }
+
+    /** The same for a program whose time depends on the number of files. */
+    static void runUnlimited(Object... words) throws IOException {
+        String _ = run(Programs.UNLIMITED, words);
+    }
+
+    private static String run(Duration timeout, Object[] words) throws IOException {
         Program.Result result =
-                Program.of(Stream.of(words).map(String::valueOf).toList()).run(TIMEOUT);
+                Program.of(Stream.of(words).map(String::valueOf).toList()).run(timeout);
         if (result.killed()) {
             throw new IOException(
                     "%s has not ended within %d minutes; dmesg shows whether a disk hangs"
