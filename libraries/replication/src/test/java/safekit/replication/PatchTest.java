@@ -27,7 +27,7 @@ class PatchTest {
         Path point = pair.base.resolve(name);
         sh(
                 pair,
-                "mkdir $0 && cp -a --parents %s %s $0"
+                "mkdir $0 && cd / && cp -a --parents %s %s $0"
                         .formatted(pair.primary.directory, pair.primary.other),
                 point);
         return point;

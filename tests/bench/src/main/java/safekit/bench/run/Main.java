@@ -25,6 +25,7 @@ public final class Main {
                     new FailoverArea(),
                     new FarmArea(),
                     new FootprintArea(),
+                    new HistoryArea(),
                     new NetworkArea(),
                     new OutageArea(),
                     new ReplicaArea(),
