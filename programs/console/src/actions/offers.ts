@@ -30,8 +30,12 @@ const NODE_PAGES: Record<string, 'logs' | 'application' | 'resources'> = {
 };
 const MODULE_PAGES: Record<
   string,
-  'timeline' | 'health' | 'drill' | 'backups' | 'replica' | 'quarantine'
+  'timeline' | 'health' | 'drill' | 'undo' | 'backups' | 'replica' | 'quarantine'
 > = {
+  'point list': 'undo',
+  'point changes': 'undo',
+  'point enable': 'undo',
+  'point disable': 'undo',
   'backup now': 'backups',
   'replica list': 'replica',
   'replica promote': 'replica',

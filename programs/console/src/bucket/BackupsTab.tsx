@@ -3,9 +3,8 @@ import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { api, result } from '../api/client';
+import { api } from '../api/client';
 import type { Schema } from '../api/types';
-import { useLiveQuery } from '../live/hooks';
 import { FromNode } from '../module/FromNode';
 import { NodeDown } from '../module/NodeCards';
 import { useTab } from '../module/tab';
@@ -16,6 +15,7 @@ import { ErrorAlert } from '../ui/ErrorAlert';
 import { Time } from '../ui/Time';
 import { BackupDialog } from './BackupDialog';
 import { follow } from './follow';
+import { useBackupList } from './useBackupList';
 
 interface Props {
   list: Schema<'BackupList'>;
@@ -23,16 +23,8 @@ interface Props {
 
 export function BackupsTab() {
   const { t } = useTranslation('bucket');
-  const { module, via } = useTab();
-  const query = useLiveQuery(
-    {
-      queryKey: ['backups', module, via.name],
-      queryFn: () =>
-        result(api(via.name).GET('/modules/{module}/backup', { params: { path: { module } } })),
-      enabled: !via.isDown,
-    },
-    (event) => event.type === 'JOB' && event.module === module,
-  );
+  const { via } = useTab();
+  const query = useBackupList();
   return (
     <>
       <NodeDown node={via}>{t('allDown')}</NodeDown>

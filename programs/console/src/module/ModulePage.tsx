@@ -28,6 +28,7 @@ const HELP: Record<Tab, string> = {
   timeline: 'states',
   health: 'healthcheck',
   drill: 'drill',
+  undo: 'undo',
   backups: 'backups',
   replica: 'replica',
   quarantine: 'replication#split-brain',

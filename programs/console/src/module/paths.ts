@@ -13,6 +13,7 @@ export const MODULE_TABS = [
   'timeline',
   'health',
   'drill',
+  'undo',
   'backups',
   'replica',
   'quarantine',
@@ -26,7 +27,7 @@ export const GROUPS = {
   overview: ['overview'],
   history: ['timeline', 'logs', 'application'],
   operation: ['services', 'resources', 'information'],
-  data: ['replication', 'replica', 'backups', 'quarantine'],
+  data: ['replication', 'undo', 'replica', 'backups', 'quarantine'],
   readiness: ['health', 'drill', 'whatif'],
 } as const satisfies Record<string, readonly Tab[]>;
 

@@ -43,6 +43,7 @@ export const moduleRoute: RouteObject = {
       lazy: { Component: async () => (await import('./timeline/TimelineTab')).TimelineTab },
     },
     { path: 'health', lazy: { Component: async () => (await import('./HealthTab')).HealthTab } },
+    { path: 'undo', lazy: { Component: async () => (await import('../undo/UndoTab')).UndoTab } },
     {
       path: 'backups',
       lazy: { Component: async () => (await import('../bucket/BackupsTab')).BackupsTab },

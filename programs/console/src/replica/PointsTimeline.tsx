@@ -15,13 +15,15 @@ const MAX_MARKS = 8;
 interface Props {
   times: string[];
   kept: string[];
+  /** The legend for the kept points. */
+  keptLabel: string;
   marks: Mark[];
   selected: string;
   onSelect: (time: string) => void;
 }
 
 /** For the keyboard and screen readers, the lists below it have the same points and marks. */
-export function PointsTimeline({ times, kept, selected, onSelect, ...props }: Props) {
+export function PointsTimeline({ times, kept, keptLabel, selected, onSelect, ...props }: Props) {
   const { t } = useTranslation('replica');
   const marks = [...props.marks]
     .sort((a, b) => Date.parse(a.time) - Date.parse(b.time))
@@ -81,7 +83,7 @@ export function PointsTimeline({ times, kept, selected, onSelect, ...props }: Pr
           ))}
           {kept.length > 0 && (
             <li>
-              <Shape kind="kept" /> {t('marks.kept')}
+              <Shape kind="kept" /> {keptLabel}
             </li>
           )}
         </ul>

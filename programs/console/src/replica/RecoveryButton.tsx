@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { useHasRole } from '../session/role';
 import { openRecovery, type Recovery } from './recovery';
 
-/** Opens the dialog of a restore, a promotion or a failback. */
+/** Opens the dialog of a rollback, a restore, a promotion or a failback. */
 export function RecoveryButton({ recovery, ...props }: { recovery: Recovery } & ButtonProps) {
   const { t } = useTranslation(['replica', 'actions']);
   const isAdmin = useHasRole('ADMIN');

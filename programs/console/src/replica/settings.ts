@@ -14,9 +14,11 @@ export function formOf(plan: Schema<'ReplicaPlan'> | undefined, node: string) {
   };
 }
 
+export const isNumberOrEmpty = (text: string) => /^\s*\d{0,9}\s*$/.test(text);
+
 export function invalidNumbers(form: Form): string[] {
   return (['size', 'bandwidth', 'keepHours'] as const).filter(
-    (name) => !/^\s*\d{0,9}\s*$/.test(form[name]),
+    (name) => !isNumberOrEmpty(form[name]),
   );
 }
 
@@ -35,7 +37,14 @@ export function optionsOf(form: Form) {
 }
 
 export function wordsOf(form: Form): string[] {
-  return Object.entries(optionsOf(form)).flatMap(([name, values]) =>
+  return optionWords(optionsOf(form));
+}
+
+/** The members of a request as the options of its command. */
+export function optionWords(
+  options: Record<string, string | number | string[] | undefined>,
+): string[] {
+  return Object.entries(options).flatMap(([name, values]) =>
     [values ?? []].flat().flatMap((value) => [`--${name}`, String(value)]),
   );
 }

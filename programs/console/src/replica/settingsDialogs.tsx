@@ -76,27 +76,30 @@ export function SettingsDialog(
   );
 }
 
-export function RemoveDialog({ module, via, onClose }: Props) {
-  const { t } = useTranslation('replica');
+/** Removes the replica, or turns off the history. */
+export function RemoveDialog({ module, via, isHistory, onClose }: Props & { isHistory?: boolean }) {
+  const { t } = useTranslation(['replica', 'undo']);
+  const title = t(isHistory ? 'undo:disable' : 'remove');
+  const path = isHistory ? 'point/disable' : 'replica/remove';
   const id = useId();
   const [deletes, setDeletes] = useState(false);
-  const words = ['safekit', 'replica', 'remove', '-m', module, ...(deletes ? ['--delete'] : [])];
+  const words = ['safekit', ...path.split('/'), '-m', module, ...(deletes ? ['--delete'] : [])];
   const remove = () =>
-    api(via).POST('/modules/{module}/replica/remove', {
+    api(via).POST(`/modules/{module}/${path}`, {
       params: { path: { module } },
       body: { delete: deletes },
     });
   return (
     <ConfirmDialog
       isDangerous
-      title={t('remove')}
-      confirm={t('remove')}
+      title={title}
+      confirm={title}
       command={{ text: commandLine(...words) }}
       typeToConfirm={deletes ? module : undefined}
-      run={() => follow(remove(), via, t('remove'))}
+      run={() => follow(remove(), via, title)}
       onClose={onClose}
     >
-      <p>{t('removeEffect')}</p>
+      <p>{t(isHistory ? 'undo:disableEffect' : 'removeEffect')}</p>
       <Checkbox
         id={id}
         label={t('delete')}

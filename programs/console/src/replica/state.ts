@@ -15,8 +15,12 @@ const TONES: Record<Key, Tone> = {
   unknown: 'unknown',
 };
 
-/** The state of the stream from the pair to the replica. */
-export function streamOf({ state, isReachable, isLagging }: ReplicaView) {
+/** The state of the stream from the primary to the replica or the history. */
+export function streamOf({
+  state,
+  isReachable,
+  isLagging,
+}: Pick<ReplicaView, 'state' | 'isReachable' | 'isLagging'>) {
   let key = Object.hasOwn(TONES, state) ? (state as Key) : 'unknown';
   // The primary notices a lost replica only after a timeout.
   if (key === 'streaming' && !isReachable) key = 'unknown';

@@ -11,7 +11,7 @@ export interface Mark {
 export type Store = Pick<Schema<'ReplicaStore'>, 'points' | 'marks' | 'kept'>;
 
 /** A node of a later version may report other kinds. */
-export function marksOf({ marks }: Store): Mark[] {
+export function marksOf({ marks = [] }: Partial<Store>): Mark[] {
   return marks.filter((mark): mark is Mark => KINDS.some((kind) => kind === mark.kind));
 }
 

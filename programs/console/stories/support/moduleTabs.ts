@@ -4,7 +4,7 @@ import { review } from './review';
 const GROUPS = {
   History: ['Timeline', 'Log', 'Application log'],
   Operation: ['Services', 'Resources', 'Information'],
-  Data: ['Replication', 'Replica', 'Backups', 'Quarantine'],
+  Data: ['Replication', 'Undo', 'Replica', 'Backups', 'Quarantine'],
   Readiness: ['Health check', 'Drill', 'What if'],
 };
 

@@ -9,6 +9,7 @@ import wizard from './wizard.json';
 import drill from './drill.json';
 import bucket from './bucket.json';
 import replica from './replica.json';
+import undo from './undo.json';
 import change from './change.json';
 import form from './form.json';
 import protection from './protection.json';
@@ -25,6 +26,7 @@ export default {
   drill,
   bucket,
   replica,
+  undo,
   cluster,
   modules,
   wizard,

@@ -1,7 +1,5 @@
-import { Button } from '@patternfly/react-core';
 import { Tbody, Td, Tr } from '@patternfly/react-table';
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, result } from '../../api/client';
 import type { Schema } from '../../api/types';
@@ -10,9 +8,8 @@ import { Loaded } from '../../ui/Loaded';
 import { Time } from '../../ui/Time';
 import { DataTable } from '../DataTable';
 import { useTab } from '../tab';
+import { usePaging } from '../usePaging';
 import { RestoreFiles } from './RestoreFiles';
-
-const PAGE_FILES = 50;
 
 export function QuarantineFiles({
   node,
@@ -46,9 +43,7 @@ export function QuarantineFiles({
 
 function FileTable({ contents }: { contents: Schema<'QuarantineContents'> }) {
   const { t } = useTranslation('module');
-  const [first, setFirst] = useState(0);
-  const rows = [...contents.files, ...contents.removed];
-  const last = Math.min(rows.length, first + PAGE_FILES);
+  const { page, pager } = usePaging([...contents.files, ...contents.removed]);
   return (
     <>
       <DataTable
@@ -56,7 +51,7 @@ function FileTable({ contents }: { contents: Schema<'QuarantineContents'> }) {
         columns={[t('column.path'), t('quarantine.content'), t('column.modified')]}
       >
         <Tbody>
-          {rows.slice(first, last).map((row, index) =>
+          {page.map((row, index) =>
             typeof row === 'string' ? (
               <Tr key={index}>
                 <Td className="sk-module-main">{row}</Td>
@@ -68,27 +63,7 @@ function FileTable({ contents }: { contents: Schema<'QuarantineContents'> }) {
           )}
         </Tbody>
       </DataTable>
-      {rows.length > PAGE_FILES && (
-        <div className="sk-module-row">
-          <span role="status">
-            {t('quarantine.range', { first: first + 1, last, total: rows.length })}
-          </span>
-          <Button
-            variant="link"
-            isAriaDisabled={first === 0}
-            onClick={() => setFirst(first - PAGE_FILES)}
-          >
-            {t('paging.previous')}
-          </Button>
-          <Button
-            variant="link"
-            isAriaDisabled={last === rows.length}
-            onClick={() => setFirst(last)}
-          >
-            {t('paging.next')}
-          </Button>
-        </div>
-      )}
+      {pager}
     </>
   );
 }
