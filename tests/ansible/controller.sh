@@ -100,7 +100,7 @@ before_clean() {
     if [ -n "$minio" ]; then kill "$minio" && wait "$minio"; fi
 }
 
-# A container cannot set up a loop device. This one is freed when the host ends.
+# A container has no loop devices by default. This one is freed when the host ends.
 mount_btrfs() { # host, directory
     local device code=0
     truncate -s 2G "$work/btrfs"
@@ -109,6 +109,12 @@ mount_btrfs() { # host, directory
     on "$1" sh -c "mknod $device b $(stat -c '%Hr %Lr' "$device") && mount --mkdir $device $2" || code=$?
     losetup --detach "$device"
     return $code
+}
+
+# Gives a container the device files with which it can set up loop devices itself.
+allow_loop_devices() { # host
+    # shellcheck disable=SC2016 # the host expands it
+    on "$1" sh -ec 'mknod /dev/loop-control c 10 237; for n in $(seq 0 255); do mknod /dev/loop$n b 7 $n; done'
 }
 
 play() { # options of ansible-playbook

@@ -47,6 +47,7 @@ test_refusals() {
     refuses 'Unknown variables: safekit_module\.' -e safekit_module=db
     refuses 'PORT in quotes.*set initial.source.*Set initial.allow_restart' \
         -e '{safekit_modules: [{name: new, template: redis.safe, nodes: [node1, node2], answers: {PORT: on}}]}'
+    refuses 'history.node must be one of its nodes' -e @tests/ansible/history.yml -e '{history: {node: node3}}'
     refuses 'no macro PROT' -e @tests/ansible/answers.yml -e '{answers: {PROT: 1}}'
     on node3 systemctl stop safeadmin
     refuses 'systemctl start safeadmin' -e @tests/ansible/services.yml
@@ -148,9 +149,18 @@ test_backups() {
 }
 
 test_replica() {
-    local with=(-e @tests/ansible/replica.yml -e)
-    step "a replica is added and changed while the application runs"
+    local with=(-e @tests/ansible/replica.yml -e) history=(-e @tests/ansible/history.yml -e)
+    step "a history is turned on, changed and ended while the application runs"
     remember_postmaster
+    allow_loop_devices node2 # For lack of them, init has given db no history.
+    converges "$modules" "${history[@]}" '{history: {node: node2, size: 2, keep_hours: 12}}'
+    await says 'on node2 goes back to.*12 hours.* 2 GiB' on node1 safekit point list -m db
+    changes "$modules" "${history[@]}" '{history: {size: 0}}'
+    expect '12 hours.*half of the free space' on node1 safekit point list -m db
+    refuses 'first remove it' "${history[@]}" '{history: {node: node1}}' --check
+    converges "$modules" "${history[@]}" '{history: {state: absent}}'
+    on node2 test -s /var/safekit-history/db.btrfs || fail "the recovery points were deleted"
+    step "a replica is added and changed while the application runs"
     mount_btrfs node3 /srv/replicas
     converges "$modules" "${with[@]}" \
         '{replica: {store: /srv/replicas/, size: 1, addresses: [10.1.0.160], macros: {PORT: 5433}, bandwidth: 500}}'

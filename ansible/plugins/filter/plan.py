@@ -52,6 +52,7 @@ def plan(nodes: List[Node], modules: List[Definition], allow_restart: bool) -> D
             if module.get("backup") and module["backup"].get("state") != "absent"
         ],
         "replica_hosts": [module["replica"]["name"] for module in modules if wants_replica(module)],
+        "history_hosts": [host for module in modules for host in history_hosts(module, nodes)],
         "import_packages": {
             node["host"]: sorted({
                 package for module in modules for package in import_packages(module)
@@ -70,9 +71,9 @@ def place(module: Definition, nodes: List[Node]) -> Dict[str, Any]:
     source = nested(module, "initial", "source")
     resolved: Definition = {"nodes": [names[host] for host in hosts], "initial": {"source": names.get(source)}}
     resolved["imports"] = bool(import_packages(module))
-    for section in ("arbiter", "replica"):
-        if nested(module, section, "name") in names:
-            resolved[section] = {"name": names[module[section]["name"]]}
+    for section, key in (("arbiter", "name"), ("replica", "name"), ("history", "node")):
+        if nested(module, section, key) in names:
+            resolved[section] = {key: names[module[section][key]]}
     holders = holders_of(module, nodes)
     if resolved["imports"] and source in holders:
         holders = [source]  # An interrupted run may still be working there.
@@ -154,6 +155,10 @@ def placement_errors(module: Definition, nodes: List[Node], allow_restart: bool)
         yield "only a mirror can have a replica."
     if wants_replica(module) and nested(module, "replica", "name") not in everyone - hosts:
         yield "replica.name must be a host of safekit_nodes that does not run the module."
+    if wants_history(module) and not mirror:
+        yield "only a mirror can have a history."
+    if wants_history(module) and nested(module, "history", "node") not in {None, *hosts}:
+        yield f"history.node must be one of its nodes: {' or '.join(sorted(hosts))}."
     if holders:
         return
     if (mirror or source) and source not in hosts:
@@ -174,6 +179,19 @@ def import_packages(module: Definition) -> List[str]:
 
 def wants_replica(module: Definition) -> bool:
     return bool(module.get("replica")) and nested(module, "replica", "state") != "absent"
+
+
+def wants_history(module: Definition) -> bool:
+    return module.get("history") is not None and nested(module, "history", "state") != "absent"
+
+
+def history_hosts(module: Definition, nodes: List[Node]) -> List[str]:
+    """The hosts that need the tools for a store. Without the section, init gives a new mirror a history."""
+    if wants_history(module):
+        return hosts_of(module, nodes)
+    if module.get("history") or module.get("mode", "mirror") != "mirror" or not module.get("template"):
+        return []
+    return [host for host in hosts_of(module, nodes) if host not in holders_of(module, nodes)]
 
 
 def hosts_of(module: Definition, nodes: List[Node]) -> List[str]:

@@ -6,6 +6,7 @@ import time
 from typing import List, Tuple
 
 from .command import Failure, SafeKit, Values, options
+from .history import history_options
 from .permission import require_restart
 from .protection import init_options
 
@@ -19,7 +20,7 @@ def create(safekit: SafeKit, module: Values) -> None:
     env: Values = {}
     if module["mode"] == "mirror":
         protection, env = init_options(module)
-        words += protection
+        words += protection + history_options(safekit, module)
         words += ["--peer", next(node for node in module["nodes"] if node != initial["source"])]
     if module["virtual_ip"]:
         words += ["--ip", module["virtual_ip"]]

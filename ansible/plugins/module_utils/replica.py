@@ -1,9 +1,9 @@
 """Sets up the replica of a mirror."""
 
-import os
 from typing import List
 
 from .command import NUMBER, STATE, TEXT, TEXTS, Failure, SafeKit, Values, options
+from .store import changed_settings, read_listing, require_same_place
 
 SETTINGS = dict(
     name=TEXT, store=TEXT, size=NUMBER, addresses=TEXTS, macros=dict(type="dict"),
@@ -21,9 +21,7 @@ def set_replica(safekit: SafeKit, module: Values) -> None:
             safekit.report(f"{name}: remove the replica on {current['name']}, and keep its recovery points")
         return
     changes = differences(replica, current)
-    if current and ("name" in changes or "store" in changes):
-        raise Failure(f"{name} has its replica in {current['store']} on {current['name']}."
-                      " To move it, first remove it with state: absent.")
+    require_same_place(name, "replica", "name", current, changes)
     if changes:
         safekit.run("replica", "add", replica["name"], "-m", name, *arguments(changes))
         safekit.report(f"{name}: replica", {key: current[key] for key in changes if key in current}, changes)
@@ -34,12 +32,10 @@ def set_replica(safekit: SafeKit, module: Values) -> None:
 
 def current_settings(safekit: SafeKit, name: str) -> Values:
     """Empty without a replica."""
-    listing = safekit.query("replica", "list", "-m", name)
+    listing = read_listing(safekit, name, "replica", "replica")
     plan = listing.get("plan")
     if not plan:
         return {}
-    if listing.get("error"):
-        safekit.warn(f"{name}: the store of its replica cannot be read: {listing['error']}")
     return dict(
         name=plan["node"], store=plan["directory"], addresses=plan["addresses"],
         size=round(listing["store"]["totalBytes"] / 2**30) if listing.get("store") else None,
@@ -49,15 +45,13 @@ def current_settings(safekit: SafeKit, name: str) -> Values:
 
 
 def differences(replica: Values, current: Values) -> Values:
-    """An omitted setting keeps its value, and the size is a minimum, because a store cannot shrink."""
-    wanted = {key: replica[key] for key in SETTINGS if replica[key] is not None}
-    if "store" in wanted:
-        wanted["store"] = os.path.normpath(wanted["store"])
-    if "macros" in wanted:
+    """The size is a minimum, because a store cannot shrink."""
+    wanted = dict(replica)
+    if wanted["macros"]:
         wanted["macros"] = {key: str(value).rstrip() for key, value in wanted["macros"].items()}
-    if "size" in wanted and current and (current["size"] is None or current["size"] >= wanted["size"]):
+    if wanted["size"] is not None and current and (current["size"] is None or current["size"] >= wanted["size"]):
         del wanted["size"]
-    return {key: value for key, value in wanted.items() if value != current.get(key)}
+    return changed_settings(wanted, current)
 
 
 def arguments(changes: Values) -> List[str]:

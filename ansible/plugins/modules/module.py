@@ -8,6 +8,7 @@ description: Internal to the role safekit.cluster.safekit.
 
 from ..module_utils import from_files, from_template
 from ..module_utils.command import FLAG, MAPPING, REQUIRED, SECRET, TEXT, TEXTS, Failure, SafeKit, Values, run_module
+from ..module_utils.history import HISTORY, set_history
 from ..module_utils.permission import require_no_edits, require_restart
 from ..module_utils.protection import ARBITER, BACKUP, WITNESS, require_no_backups, set_arbiter, set_backup, set_witness
 from ..module_utils.replica import REPLICA, replica_state, require_no_recovery_points, set_replica
@@ -19,7 +20,7 @@ INITIAL = dict(
 DEFINITION = dict(
     name=REQUIRED, mode=dict(default="mirror"), nodes=TEXTS, initial=dict(type="dict", options=INITIAL),
     template=TEXT, update=FLAG, virtual_ip=TEXT, answers=MAPPING, files=MAPPING, arbiter=ARBITER, backup=BACKUP,
-    witness=WITNESS, replica=REPLICA, imports=FLAG,
+    witness=WITNESS, replica=REPLICA, history=HISTORY, imports=FLAG,
 )
 
 
@@ -81,6 +82,8 @@ def set_module(safekit: SafeKit, params: Values) -> None:
         set_backup(safekit, module)
     if module["replica"]:
         set_replica(safekit, module)
+    if module["history"]:
+        set_history(safekit, module)
 
 
 def layout_of(safekit: SafeKit, name: str) -> Values:

@@ -111,6 +111,15 @@ argument_specs:
               compression: { description: Compress the data on the link., type: bool }
               bandwidth: { description: The bandwidth limit in Mbit/s or 0 for none., type: int }
               keep_hours: { description: How many hourly recovery points to keep., type: int }
+          history:
+            description: The recovery points on a node of a mirror. By default, a new mirror from a template gets a history.
+            type: dict
+            options:
+              state: *state
+              node: { description: The inventory name of the node that keeps it. By default the secondary. }
+              store: { description: The directory in which that node keeps it. }
+              size: { description: The size limit of the store in GiB or 0 for half of the free space., type: int }
+              keep_hours: { description: How many hourly recovery points to keep., type: int }
       safekit_web_users:
         description: The users of the web service. The first Admin also sets up that service.
         type: list

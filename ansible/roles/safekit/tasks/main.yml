@@ -19,6 +19,12 @@
         name: btrfs-progs
       when: inventory_hostname in __safekit_plan.replica_hosts
 
+    # The package only recommends them, which a host may ignore.
+    - name: Install the file system tools for histories
+      ansible.builtin.package:
+        name: "{{ 'btrfs-progs' if ansible_facts.pkg_mgr == 'apt' else 'xfsprogs' }}"
+      when: inventory_hostname in __safekit_plan.history_hosts
+
     - name: Install the tools for whole servers and Docker engines
       ansible.builtin.package:
         name: "{{ __safekit_plan.import_packages[inventory_hostname] }}"

@@ -1,0 +1,6 @@
+---
+safekit_modules:
+  - name: db
+    template: postgresql.safe
+    nodes: [node1, node2]
+    history: "{{ history }}"
