@@ -1,6 +1,8 @@
 package safekit.sim.replica;
 
 import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -8,9 +10,10 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.replication.Extents;
 import safekit.core.replication.LogRecord;
 import safekit.core.replication.replica.CatchUp;
+import safekit.core.replication.replica.FeedKind;
 import safekit.core.replication.replica.ReplicaLog;
 
-/** A primary's session with the replica. Anything can happen between two of its steps. */
+/** A primary's session with the store. Anything can happen between two of its steps. */
 final class Feed {
     private enum Step {
         ATTACH,
@@ -33,6 +36,7 @@ final class Feed {
     private long awaitedChange;
     private long point;
     private long stored;
+    private long requests;
 
     Feed(Node node, Store store, Set<Rule> rules) {
         this.node = node;
@@ -101,16 +105,32 @@ final class Feed {
     }
 
     private Step announce(long id) {
-        point = id;
         boolean isPaired = node.stream != null && node.stream.isPaired;
-        announcedIn = isPaired ? node.stream : null;
+        Node.PairStream session = isPaired ? node.stream : null;
+        requests = node.requestedPoints;
+        if (store.kind == FeedKind.HISTORY && node.log.isUnchanged() && !isNeeded(session)) {
+            if (isConnected()) {
+                store.skipPoint(node.states());
+            }
+            return Step.ANNOUNCE;
+        }
+        point = id;
+        announcedIn = session;
         publish(log -> log.begin(id));
         return drain(Rule.DRAIN_BEFORE_POINT, Step.REQUEST);
     }
 
+    /** A session begins with a point, because the newest one may be another primary's. */
+    private boolean isNeeded(Node.@Nullable PairStream session) {
+        return requests > node.completedPoints
+                || point == ReplicaLog.NONE
+                || (!Objects.equals(session, announcedIn)
+                        && rules.contains(Rule.POINT_FOR_NEW_SECONDARY));
+    }
+
     private Step request(long now) {
         long id = point;
-        long[] expected = node.state();
+        List<long[]> expected = node.states();
         connection.frames.add(() -> {
             store.addPoint(id, now, expected);
             stored = id;
@@ -120,6 +140,8 @@ final class Feed {
 
     private Step confirm(long id) {
         publish(log -> log.confirm(id));
+        node.storedPoint = id;
+        node.completedPoints = requests;
         return Step.ANNOUNCE;
     }
 

@@ -2,8 +2,10 @@ package safekit.sim.replica;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.core.replication.FileId;
@@ -17,11 +19,22 @@ final class Node {
     static final FileId FILE = new FileId(1, 0);
     private static final int THREADS = 3;
 
+    final Disk disk;
     final long[] data;
     final ReplicaLog log;
+    boolean isUp;
     boolean isPrimary;
+    @Nullable Mount mount;
     @Nullable Feed feed;
     @Nullable PairStream stream;
+
+    /** The number of the last request for a point, and of the last that has been satisfied. */
+    long requestedPoints;
+
+    long completedPoints;
+    long storedPoint;
+
+    private final Set<Rule> rules;
 
     /** The changes in progress, oldest first. Each locks its extent. */
     private final List<Change> changes = new ArrayList<>();
@@ -31,8 +44,13 @@ final class Node {
     /** A session with the secondary, which begins with a resync of one extent after another. */
     static final class PairStream {
         final Queue<Consumer<Node>> frames = new ArrayDeque<>();
+        final BitSet listed;
         int resynced;
         boolean isPaired;
+
+        PairStream(BitSet listed) {
+            this.listed = listed;
+        }
     }
 
     private enum Stage {
@@ -56,8 +74,10 @@ final class Node {
         }
     }
 
-    Node(long[] data, int maxRecords) {
-        this.data = data.clone();
+    Node(Disk disk, int maxRecords, Set<Rule> rules) {
+        this.disk = disk;
+        this.rules = rules;
+        data = disk.data;
         log = new ReplicaLog(maxRecords);
     }
 
@@ -67,7 +87,8 @@ final class Node {
     }
 
     void beginChange(int extent, long value) {
-        if (isPrimary && changes.size() < THREADS && !isLocked(extent)) {
+        if (isRunning() && changes.size() < THREADS && !isLocked(extent)) {
+            disk.logged.set(extent);
             changes.add(new Change(extent, value));
         }
     }
@@ -91,7 +112,10 @@ final class Node {
             }
             case SENT_TO_REPLICA -> {
                 if (stream != null) {
-                    stream.frames.add(peer -> peer.write(change.extent, change.value));
+                    stream.frames.add(peer -> {
+                        peer.write(change.extent, change.value);
+                        peer.disk.wholeStates = List.of();
+                    });
                 }
                 changes.remove(change);
             }
@@ -110,8 +134,13 @@ final class Node {
         return changes.isEmpty() || changes.getFirst().number > number;
     }
 
+    /** The states that a recovery point may have now. */
+    List<long[]> states() {
+        return isRunning() ? List.of(state()) : disk.wholeStates;
+    }
+
     /** The application's state. A change takes effect at one instant before its call returns. */
-    long[] state() {
+    private long[] state() {
         long[] state = data.clone();
         for (Change change : changes) {
             if (change.stage == Stage.WRITTEN) {
@@ -121,11 +150,50 @@ final class Node {
         return state;
     }
 
+    boolean isRunning() {
+        return isPrimary && mount == null;
+    }
+
+    boolean mayFeed() {
+        return mount == null ? isPrimary : mount.isFeeding();
+    }
+
+    boolean isRollingBack() {
+        return disk.isRequested || (mount != null && mount.isWaiting()) || disk.patch != null;
+    }
+
+    /** Makes this node a primary. A rollback may hold its mount. */
+    void startApplication() {
+        if (isPrimary) {
+            return;
+        }
+        isUp = true;
+        isPrimary = true;
+        if (disk.wholeStates.isEmpty()) {
+            disk.wholeStates = List.of(data.clone());
+        }
+        boolean isHeld =
+                disk.patch == null
+                        ? disk.isRequested && stream == null
+                        : rules.contains(Rule.REPEAT_PATCH);
+        if (isHeld) {
+            mount = new Mount(this, rules);
+        } else {
+            runApplication();
+        }
+    }
+
+    void runApplication() {
+        mount = null;
+        disk.onApplicationStart();
+    }
+
     void stopApplication(Draw chance) {
         while (!changes.isEmpty()) {
             advanceChange(chance);
         }
         isPrimary = false;
+        mount = null;
         feed = null;
     }
 }

@@ -19,5 +19,28 @@ public enum Rule {
     /** The secondary learns of points. */
     TELL_SECONDARY,
     /** The secondary logs what a resync changes. */
-    RECORD_RESYNC
+    RECORD_RESYNC,
+
+    // The following rules concern only a history.
+
+    /** A new secondary gets a point as its base, even if nothing has changed. */
+    POINT_FOR_NEW_SECONDARY,
+    /** Thinning leaves the points that have a name. */
+    SPARE_NAMED,
+    /** The point from which a patch is made is taken while the mount is held. */
+    POINT_WHILE_HELD,
+    /** A primary begins no resync while a request or a patch exists. */
+    IGNORE_JOIN,
+    /** The feed ends before a patch is applied, and catches up afterwards. */
+    END_FEED,
+    /** What a patch touches is in the extent log before its first piece is applied. */
+    LOG_BEFORE_PATCH,
+    /** The feed's log records what a patch changes. */
+    RECORD_PATCH,
+    /** A patch is deleted only when its changes are on the disk. */
+    SYNC_PATCH,
+    /** A mount applies the patch that an earlier one has left. */
+    REPEAT_PATCH,
+    /** A node that receives a resync deletes its patch. */
+    DISCARD_PATCH
 }
