@@ -4347,6 +4347,52 @@ paths:
                 type: string
         default:
           $ref: '#/components/responses/Problem'
+  /modules/{module}/point/download:
+    get:
+      operationId: getModulePointDownload
+      tags:
+      - maintenance
+      summary: Write a file or directory of a recovery point to standard output, as a tar archive
+      x-role: Admin
+      x-operation: point download
+      x-command: safekit point download -m AM --path path
+      parameters:
+      - name: name
+        in: query
+        description: The name of a recovery point
+        schema:
+          type: string
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: at
+        in: query
+        description: Take the last recovery point up to this time, such as 14:05, "2027-01-03 14:05:30" or 20m for 20 minutes ago; by default the newest
+        schema:
+          type: string
+      - name: point
+        in: query
+        description: The exact time of a recovery point, which must exist; it overrides at
+        schema:
+          type: string
+      - name: path
+        in: query
+        required: true
+        example: example
+        description: The file or directory as the application knows it, also inside an image
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/x-tar: {}
+        default:
+          $ref: '#/components/responses/Problem'
   /modules/{module}/point/files:
     get:
       operationId: getModulePointFiles

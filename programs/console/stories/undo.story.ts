@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { expect, openConsole, openLab, review, test, TRANSITION } from './support';
 
@@ -55,6 +56,9 @@ test('a changed file is listed, and the shown command restores it to a directory
   await expect(page.getByRole('checkbox', { name: FILE })).toBeVisible(SLOW);
   await press(page, 'Changes since then');
   await page.locator('[data-change=changed]').getByRole('checkbox', { name: FILE }).check(SLOW);
+  const saved = page.waitForEvent('download');
+  await page.getByRole('row', { name: FILE }).getByRole('button', { name: 'Download' }).click();
+  expect(execFileSync('tar', ['-xOf', await (await saved).path()]).toString()).toBe('good');
   const target = `${lab.safevar}-old`;
   await page.getByLabel('Target directory').fill(target);
   await review(page, 'undo-changes');

@@ -19,6 +19,7 @@ import { FilesCommand } from '../replica/PointActions';
 import { formatBytes } from '../ui/format';
 import { Loaded } from '../ui/Loaded';
 import { Time } from '../ui/Time';
+import { DownloadButton } from './DownloadButton';
 import {
   ancestry,
   firstListing,
@@ -105,7 +106,7 @@ export function PointBrowser({ point }: { point: string }) {
         {(listing) => (
           <Listing
             key={view + directory}
-            {...{ view, listing, directory, selected }}
+            {...{ point, view, listing, directory, selected }}
             onOpen={setOpened}
             onToggle={(path) => setSelected(toggled(selected, path))}
           />
@@ -124,6 +125,7 @@ export function PointBrowser({ point }: { point: string }) {
 }
 
 interface RowProps {
+  point: string;
   view: View;
   directory: string;
   selected: string[];
@@ -144,7 +146,11 @@ function Listing({
     <>
       <DataTable
         label={t(`browser.${view}`)}
-        columns={view === 'changes' ? [...columns, t('browser.change')] : columns}
+        columns={[
+          ...columns,
+          ...(view === 'changes' ? [t('browser.change')] : []),
+          t('browser.archive'),
+        ]}
       >
         <Tbody>
           {page.map((item, index) => (
@@ -161,7 +167,15 @@ function Listing({
   );
 }
 
-function Row({ item, view, directory, selected, onOpen, onToggle }: RowProps & { item: Item }) {
+function Row({
+  item,
+  point,
+  view,
+  directory,
+  selected,
+  onOpen,
+  onToggle,
+}: RowProps & { item: Item }) {
   const { t } = useTranslation('undo');
   const id = useId();
   const { path } = item;
@@ -197,6 +211,7 @@ function Row({ item, view, directory, selected, onOpen, onToggle }: RowProps & {
         <Time at={item.modified} />
       </Td>
       {view === 'changes' && <Td modifier="nowrap">{change && t(`change.${change}`)}</Td>}
+      <Td>{exists && isPastable(path) && <DownloadButton point={point} path={path} />}</Td>
     </Tr>
   );
 }

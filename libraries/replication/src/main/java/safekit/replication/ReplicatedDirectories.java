@@ -425,7 +425,7 @@ public final class ReplicatedDirectories implements Closeable {
         }
     }
 
-    /** Marks the directories as those that receive the failback with this number. */
+    /** Marks the directories as those that receive the failback or the patch with this number. */
     public void writeReceipt(long number) throws IOException {
         for (int i = 0; i < paths.size(); i++) {
             new DirectoryMark(number, number)

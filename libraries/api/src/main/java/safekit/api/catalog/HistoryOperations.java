@@ -54,7 +54,7 @@ public final class HistoryOperations {
                             "delete the points without a name after this time, as after ransomware");
     public static final Parameter<String> PATH =
             Parameter.text("path")
-                    .asOption("--path", "directory")
+                    .asOption("--path", "path")
                     .described("a directory as the application knows it, also inside an image");
     public static final Parameter<Integer> PID =
             Parameter.number("pid")
@@ -158,6 +158,24 @@ public final class HistoryOperations {
                             "get back one file")
                     .add();
 
+    public static final Operation<ArchivePiece> DOWNLOAD =
+            SUBJECT.stream("point download", Role.ADMIN, ArchivePiece.class)
+                    .summary(
+                            "write a file or directory of a recovery point to standard output, as a tar archive")
+                    .with(
+                            NAME,
+                            MODULE,
+                            AT,
+                            POINT,
+                            PATH.required()
+                                    .described(
+                                            "the file or directory as the application knows it, also inside an image"))
+                    .is(Trait.THIS_NODE_ONLY)
+                    .example(
+                            "safekit point download -m web --at 1h --path /srv/www",
+                            "redirect this to a file or a pipe")
+                    .add();
+
     public static final Operation<PointFiles> FILES =
             SUBJECT.query("point files", Role.ADMIN, PointFiles.class)
                     .summary("list a directory of a recovery point")
@@ -249,6 +267,19 @@ public final class HistoryOperations {
             SUBJECT.unauditedPeerAction("point keep", PointValue.class)
                     .summary("give a recovery point of this node a name, and return that")
                     .with(MODULE, POINT, NAME, DAYS, OCCASION)
+                    .add();
+
+    public static final Operation<Done> SPARE =
+            SUBJECT.unauditedPeerAction("point spare")
+                    .summary(
+                            "keep a recovery point of this node for some hours, for a rollback to it")
+                    .with(MODULE, POINT)
+                    .add();
+
+    public static final Operation<PointValue> DATA_SIZE =
+            SUBJECT.peerQuery("point data-size", Role.ADMIN, PointValue.class)
+                    .summary("report the bytes that the module's files take on this node")
+                    .with(MODULE)
                     .add();
 
     public static final Operation<PointValue> MEASURE =

@@ -137,6 +137,11 @@ public record ModuleHome(Home home, String name) {
         return userVar().resolve("rollback.draft." + id);
     }
 
+    /** This file has the receipt of the directories that the patch of a rollback is for. */
+    public Path rollbackNumber() {
+        return userVar().resolve("rollback.number");
+    }
+
     /** The patch of a rollback, which must be applied before anything uses the files. */
     public Path rollbackPatch() {
         return userVar().resolve("rollback.patch");

@@ -7,6 +7,8 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -55,8 +57,10 @@ final class FeedSession implements Link.Listener, AutoCloseable {
     /** What may wait on the heap to be compressed and encrypted. A catch-up takes up to half. */
     private static final long MAX_QUEUED_BYTES = 32 << 20;
 
-    /** The pair's session has a table of the same files. */
-    private static final int MAX_FILES = FileLimit.current().files() / 2;
+    private static final int MAX_FILES = FileLimit.current().files();
+
+    /** Each has a table of the same files as the pair's session. */
+    private static final Set<FeedSession> OPEN = ConcurrentHashMap.newKeySet();
 
     private final Sender sender;
     private final List<ChangeSink> sinks;
@@ -95,6 +99,7 @@ final class FeedSession implements Link.Listener, AutoCloseable {
                         settings.packetBytes());
         keepAlive = new PeriodicTask("replica keep-alive", ReplicaAddress.KEEP_ALIVE, this::tick);
         link.setBatchDelay(BATCH_DELAY);
+        OPEN.add(this);
         link.start();
         keepAlive.start();
     }
@@ -128,10 +133,11 @@ final class FeedSession implements Link.Listener, AutoCloseable {
     private void tick() {
         send(new ReplicaSignal.KeepAlive());
         sender.locked(sender::sendTimes);
-        if (sender.getWithLock(sender.known::size) > MAX_FILES) {
+        int limit = MAX_FILES / (1 + OPEN.size());
+        if (sender.getWithLock(sender.known::size) > limit) {
             fail(
-                    "with a replica, the module has memory for %d files; see \"Number of files\" in volumes.md of the manual"
-                            .formatted(MAX_FILES));
+                    "with a history or replica, the module has memory for %d files; see \"Number of files\" in volumes.md of the manual"
+                            .formatted(limit));
         }
         if (silence.hasPassed()) {
             fail("it has not answered for %d s".formatted(ReplicaAddress.TIMEOUT.toSeconds()));
@@ -229,6 +235,7 @@ final class FeedSession implements Link.Listener, AutoCloseable {
     @Override
     public void close() {
         fail("the session has ended");
+        OPEN.remove(this);
         keepAlive.close();
         sender.locked(() -> {
             resync.end();

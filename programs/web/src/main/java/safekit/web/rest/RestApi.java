@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.Operation;
 import safekit.api.Problem.Code;
+import safekit.api.catalog.HistoryOperations;
 import safekit.api.catalog.SupportOperations;
 import safekit.api.config.ArchivePiece;
 import safekit.api.config.FileContent;
@@ -184,6 +185,9 @@ public final class RestApi {
     }
 
     private static String archiveName(Arguments<?> arguments) {
+        if (arguments.operation().equals(HistoryOperations.DOWNLOAD)) {
+            return arguments.moduleName() + ".tar";
+        }
         if (!arguments.operation().equals(SupportOperations.DOWNLOAD)) {
             return arguments.moduleName() + ".safe";
         }
@@ -210,12 +214,14 @@ public final class RestApi {
                 ArchivePiece piece = Json.readAnswer(ArchivePiece.class, item);
                 if (!exchange.hasResponded()) {
                     exchange.setFileName(archiveName(request.arguments()));
-                    exchange.setHeader("Content-Length", Long.toString(piece.size()));
+                    if (piece.size() != 0) {
+                        exchange.setHeader("Content-Length", Long.toString(piece.size()));
+                    }
                     if (isSnapshot && !call.diagnostics().isEmpty()) {
                         exchange.setHeader("X-Snapshot-Missing", missing(call.diagnostics()));
                     }
                 }
-                exchange.write("application/zip", piece.content());
+                exchange.write(request.route().archiveType(), piece.content());
                 call.setTimeout(exchange.limits().daemonTimeout());
             }
         }

@@ -217,7 +217,7 @@ public final class OpenApi {
                 switch (route.style()) {
                     case RESULT, JOB_STATUS -> success(object(Exchange.JSON, content(result)));
                     case JOB -> jobResponses(route);
-                    case ARCHIVE -> success(object("application/zip", object()));
+                    case ARCHIVE -> success(object(route.archiveType(), object()));
                     case FILE -> {
                         var json = content(result);
                         yield success(object(Exchange.JSON, json, Exchange.BINARY, object()));

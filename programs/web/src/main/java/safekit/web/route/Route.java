@@ -9,6 +9,7 @@ import safekit.api.Operation;
 import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.catalog.EventOperations;
+import safekit.api.catalog.HistoryOperations;
 import safekit.api.catalog.InitOperations;
 import safekit.api.catalog.JobOperations;
 import safekit.api.catalog.ModuleOperations;
@@ -197,5 +198,12 @@ public record Route(
 
     static boolean isVariable(String segment) {
         return segment.startsWith("{");
+    }
+
+    /** The media type of a route in the style {@code ARCHIVE}. */
+    public String archiveType() {
+        return operation.equals(HistoryOperations.DOWNLOAD)
+                ? "application/x-tar"
+                : "application/zip";
     }
 }

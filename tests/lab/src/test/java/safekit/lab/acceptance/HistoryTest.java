@@ -105,8 +105,10 @@ class HistoryTest {
             node1.swap();
             node2.becomes("PRIM Ready");
             pair.converges();
+            node2.order("failover", "off");
             point(node1, "rollback before-rollback-1 --yes").orThrow();
             assertBothHave(pair, damaged);
+            pair.nodes().forEach(each -> each.order("failover", "on"));
 
             node2.host().powerOff();
             node1.becomes("ALONE Ready");
@@ -114,6 +116,7 @@ class HistoryTest {
             pair.whole();
             pair.converges();
             node1.order("module", "stop");
+            assertThat(point(node2, "changes good --path /typo").exit()).isOne();
             point(node2, "rollback good --yes").orThrow();
             assertBothHave(pair, good);
 
@@ -213,6 +216,36 @@ class HistoryTest {
                     "the history receives again",
                     PATIENCE,
                     () -> point(node1, "create later").succeeded());
+        }
+    }
+
+    @Test
+    void the_store_gives_way_when_its_volume_fills() {
+        try (Pair pair = open(NotesModule.quick(), 4L << 30)) {
+            Node node1 = pair.node1();
+            node1.sh(WRITE).orThrow();
+            point(node1, "enable").orThrow();
+            point(node1, "create good").orThrow();
+            String good = state(node1);
+            String free = "$(df -m --output=avail . | tail -1)";
+            pair.node2().sh("fallocate -l $((%s - 100))M filler".formatted(free)).orThrow();
+            Await.until(
+                    "the volume has the store's unused space",
+                    PATIENCE,
+                    () -> pair.node2().sh("test %s -gt 800".formatted(free)).succeeded());
+            Await.until(
+                    "status warns",
+                    PATIENCE,
+                    () -> node1.safekit("status", "-o", "json").out().contains("HISTORY_PAUSED"));
+            node1.sh(DAMAGE).orThrow();
+            assertThat(
+                            node1.sh(
+                                            "safekit/safekit point download good -m notes --path $PWD/replicated/data/linked | tar -xO")
+                                    .out())
+                    .isEqualTo("first\n");
+            pair.node2().sh("rm filler").orThrow();
+            point(node1, "rollback good --yes").orThrow();
+            assertBothHave(pair, good);
         }
     }
 

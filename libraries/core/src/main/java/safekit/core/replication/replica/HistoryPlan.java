@@ -5,6 +5,7 @@ import static safekit.core.diagnostics.problem.Text.phrase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
@@ -38,22 +39,55 @@ public record HistoryPlan(
         return Math.max(GIB, roundUp(dataBytes + dataBytes / 2 + GIB / 2));
     }
 
+    /** The volume that has the file of a store. */
+    public record Volume(long totalBytes, long freeBytes) {
+        /** The store never grows into this. */
+        long reserve() {
+            return PointRetention.Space.reserve(totalBytes);
+        }
+
+        /**
+         * Whether the store must stop, and return the space that it does not use.
+         *
+         * @param returnedBytes what it has returned, and needs before it can receive again
+         */
+        public boolean needsSpace(long returnedBytes) {
+            return returnedBytes == 0
+                    ? freeBytes < reserve() / 2
+                    : freeBytes - returnedBytes < reserve();
+        }
+    }
+
     /**
      * The largest size that the store may have now. Without a limit, it leaves as much of its
-     * volume free as it takes. With one, it still leaves a fifth.
-     *
-     * @param freeBytes on the volume that has the store's file
+     * volume free as it takes.
      */
-    public long maxBytes(long storeBytes, long freeBytes) {
-        long available = storeBytes + freeBytes;
-        return maxGibibytes == 0 ? available / 2 : Math.min(maxGibibytes * GIB, available / 5 * 4);
+    public long maxBytes(long storeBytes, Volume volume) {
+        long available = storeBytes + volume.freeBytes;
+        return Math.clamp(
+                available - volume.reserve(),
+                0,
+                maxGibibytes == 0 ? available / 2 : maxGibibytes * GIB);
     }
 
     /** The next size of a store that is getting full; its current size if it may not grow. */
-    public long grownBytes(long storeBytes, long freeBytes) {
-        long next = Math.min(roundUp(storeBytes + storeBytes / 2), maxBytes(storeBytes, freeBytes));
+    public long grownBytes(long storeBytes, Volume volume) {
+        long next = Math.min(roundUp(storeBytes + storeBytes / 2), maxBytes(storeBytes, volume));
         long step = (next - storeBytes) / (GIB / 4) * (GIB / 4);
         return storeBytes + Math.max(0, step);
+    }
+
+    /** What status says while the volume {@linkplain Volume#needsSpace needs the space}. */
+    public Problem paused(Volume volume) {
+        return ProblemCode.HISTORY_PAUSED
+                .on(node)
+                .in(module)
+                .with("directory", directory)
+                .with("free", volume.freeBytes >> 20)
+                .fixedBy(
+                        Fix.on(node, "df -h " + CommandText.shellWord(directory)),
+                        fix("delete --before 6h").when("when.historyUnneeded"),
+                        fix("disable --delete").when("when.historyUnwanted"));
     }
 
     private static long roundUp(long bytes) {

@@ -29,8 +29,12 @@ public final class PointRetention {
         LOW,
         FULL;
 
+        static long reserve(long totalBytes) {
+            return Math.clamp(totalBytes / 10, MIN_RESERVE_BYTES, MAX_RESERVE_BYTES);
+        }
+
         public static Space of(long totalBytes, long freeBytes) {
-            long reserve = Math.clamp(totalBytes / 10, MIN_RESERVE_BYTES, MAX_RESERVE_BYTES);
+            long reserve = reserve(totalBytes);
             if (freeBytes < reserve) {
                 return FULL;
             }

@@ -15,8 +15,8 @@ class HistoryPlanTest {
 
     private static long finalSize(HistoryPlan plan, long volume) {
         long size = GIB;
-        while (plan.grownBytes(size, volume - size) > size) {
-            size = plan.grownBytes(size, volume - size);
+        while (plan.grownBytes(size, new HistoryPlan.Volume(volume, volume - size)) > size) {
+            size = plan.grownBytes(size, new HistoryPlan.Volume(volume, volume - size));
         }
         return size;
     }
@@ -25,8 +25,17 @@ class HistoryPlanTest {
     void a_store_never_takes_the_space_of_its_volume() {
         assertThat(finalSize(upTo(0), 100 * GIB)).isEqualTo(50 * GIB);
         assertThat(finalSize(upTo(7), 100 * GIB)).isEqualTo(7 * GIB);
-        assertThat(finalSize(upTo(500), 100 * GIB)).isEqualTo(80 * GIB);
-        assertThat(upTo(0).grownBytes(10 * GIB, GIB)).isEqualTo(10 * GIB);
+        assertThat(finalSize(upTo(500), 100 * GIB)).isEqualTo(90 * GIB);
+        assertThat(upTo(0).grownBytes(10 * GIB, new HistoryPlan.Volume(100 * GIB, GIB)))
+                .isEqualTo(10 * GIB);
+    }
+
+    @Test
+    void a_store_gives_way_and_returns_only_when_that_leaves_the_reserve() {
+        assertThat(new HistoryPlan.Volume(100 * GIB, 6 * GIB).needsSpace(0)).isFalse();
+        assertThat(new HistoryPlan.Volume(100 * GIB, 4 * GIB).needsSpace(0)).isTrue();
+        assertThat(new HistoryPlan.Volume(100 * GIB, 24 * GIB).needsSpace(20 * GIB)).isTrue();
+        assertThat(new HistoryPlan.Volume(100 * GIB, 31 * GIB).needsSpace(20 * GIB)).isFalse();
     }
 
     @Test

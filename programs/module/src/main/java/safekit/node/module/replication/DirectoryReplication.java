@@ -137,7 +137,7 @@ public final class DirectoryReplication implements Replication {
                         BootClock::nanos,
                         new ResyncLog(module, journal, served, quarantines, events, () -> rfs));
         replica = new ReplicaRequests(home, engine.replica());
-        history = new HistoryRequests(home, engine, settings);
+        history = new HistoryRequests(home, engine, served, settings);
     }
 
     @Override

@@ -11,6 +11,7 @@ import safekit.core.replication.replica.HistoryPlan;
 import safekit.node.home.ModuleHome;
 import safekit.node.order.HistoryWords;
 import safekit.node.setup.ActiveCluster;
+import safekit.replication.ReplicatedDirectories;
 import safekit.replication.ReplicationEngine;
 import safekit.replication.replica.ReplicaAddress;
 import safekit.replication.replica.ReplicaFeed;
@@ -27,9 +28,13 @@ final class HistoryRequests {
     private List<String> order = List.of();
     private @Nullable FileTime archiveTime;
 
-    HistoryRequests(ModuleHome home, ReplicationEngine engine, ReplicationSettings pair) {
+    HistoryRequests(
+            ModuleHome home,
+            ReplicationEngine engine,
+            ReplicatedDirectories served,
+            ReplicationSettings pair) {
         this.home = home;
-        rollback = new PendingRollback(home, engine);
+        rollback = new PendingRollback(home, engine, served);
         this.pair = pair;
         feed = engine.history();
     }

@@ -13,6 +13,7 @@ import safekit.linux.process.ProcessIdentity;
 import safekit.node.home.ModuleHome;
 import safekit.node.order.HistoryWords.Rollback;
 import safekit.node.order.HistoryWords.Rollback.Phase;
+import safekit.replication.ReplicatedDirectories;
 import safekit.replication.ReplicationEngine;
 
 /**
@@ -22,11 +23,16 @@ import safekit.replication.ReplicationEngine;
 final class PendingRollback {
     private static final Duration POLL = Duration.ofMillis(20);
 
+    /** The receipt of directories that wait for no patch. */
+    private static final long APPLIED = 1;
+
     private final ModuleHome home;
     private final ReplicationEngine engine;
+    private final ReplicatedDirectories served;
     private volatile Rollback state = Rollback.NONE;
 
-    PendingRollback(ModuleHome home, ReplicationEngine engine) {
+    PendingRollback(ModuleHome home, ReplicationEngine engine, ReplicatedDirectories served) {
+        this.served = served;
         this.home = home;
         this.engine = engine;
     }
@@ -52,17 +58,23 @@ final class PendingRollback {
         if (Files.notExists(home.rollbackPatch()) && engine.isAlone()) {
             awaitPatch();
         }
+        if (Files.exists(home.rollbackPatch())
+                && served.withoutReceipt(patchNumber()).isPresent()) {
+            discard(); // It is applied already, or an administrator has started on other data.
+        }
         if (Files.exists(home.rollbackPatch())) {
             state = state.in(Phase.APPLYING, "");
             try {
+                DurableFile.syncDirectory(home.userVar());
                 engine.apply(engine.patch(home.rollbackPatch()));
             } catch (IOException e) {
                 state = state.in(Phase.FAILED, String.valueOf(e.getMessage()));
                 throw new IOException(
-                        "the rollback cannot be finished: %s. Fix that, or run safekit point restore -m %s"
+                        "the rollback cannot be finished: %s. Fix that, or stop the module and run safekit point restore -m %s"
                                 .formatted(e.getMessage(), home.name()),
                         e);
             }
+            served.writeReceipt(APPLIED);
             discard();
             state = state.in(Phase.DONE, "");
         }
@@ -70,19 +82,24 @@ final class PendingRollback {
 
     /** From the rename on, every start of this node leads to the new state. */
     private void awaitPatch() throws IOException {
-        long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        long id = ThreadLocalRandom.current().nextLong(APPLIED + 1, Long.MAX_VALUE);
         Path offer = home.rollbackOffer(id);
         engine.history().setServing(true);
         state = new Rollback(Phase.WAITING, id, "");
         try {
             Poll.until(Deadline.UNLIMITED, POLL, () -> Files.exists(offer) || !isRequested());
             engine.patch(offer).verify();
+            DurableFile.write(home.rollbackNumber(), "" + id);
+            served.writeReceipt(id);
             Files.move(offer, home.rollbackPatch(), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             state = state.in(Phase.REFUSED, String.valueOf(e.getMessage()));
         }
         Files.deleteIfExists(home.rollbackRequest());
-        DurableFile.syncDirectory(home.userVar());
+    }
+
+    private long patchNumber() throws IOException {
+        return Long.parseLong(Files.readString(home.rollbackNumber()));
     }
 
     /** Call it also before the peer's data replaces the files that the patch was made for. */

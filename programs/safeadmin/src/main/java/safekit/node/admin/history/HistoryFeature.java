@@ -1,9 +1,12 @@
 package safekit.node.admin.history;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,7 +16,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.HistoryOperations;
+import safekit.api.catalog.ModuleOperations;
 import safekit.api.catalog.ReplicaOperations;
 import safekit.api.config.ArchivePiece;
 import safekit.api.history.HistoryReport;
@@ -31,6 +37,7 @@ import safekit.linux.concurrent.Threads;
 import safekit.node.admin.monitoring.StatusHandlers;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.Feature;
+import safekit.node.admin.platform.module.Modules;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.platform.operation.Handlers;
 import safekit.node.admin.platform.store.SharedEntries;
@@ -87,6 +94,9 @@ public final class HistoryFeature implements Feature {
         handlers.add(HistoryOperations.FEED, this::feedState);
         handlers.addAction(HistoryOperations.RESTORE, this::restore);
         handlers.addStream(HistoryOperations.EXPORT, this::export);
+        handlers.addStream(HistoryOperations.DOWNLOAD, this::download);
+        handlers.guard(ModuleOperations.DECONFIG, this::requireCompleteFiles);
+        handlers.guard(ModuleOperations.UNINSTALL, this::requireCompleteFiles);
         status.addDetail((shown, _, _) -> withHistories(shown));
     }
 
@@ -211,6 +221,34 @@ public final class HistoryFeature implements Feature {
                         time + InterruptedRestore.IN_HISTORY,
                         call),
                 call);
+    }
+
+    private void download(Call call, Consumer<ArchivePiece> pieces)
+            throws IOException, CommandFailed {
+        var request =
+                HistoryOperations.EXPORT
+                        .forModule(call.module())
+                        .with(ReplicaOperations.POINT, histories.chosen(call))
+                        .with(BackupOperations.ONLY, List.of(call.get(HistoryOperations.PATH)))
+                        .with(ReplicaOperations.FROM_IMAGES, true);
+        new PointArchive(nodes)
+                .receive(
+                        histories.required(call.module()).node(),
+                        request,
+                        bytes -> pieces.accept(new ArchivePiece(0, bytes)),
+                        call);
+    }
+
+    private void requireCompleteFiles(Call call) throws CommandFailed {
+        Path patch = nodes.context().home().module(Modules.valid(call.module())).rollbackPatch();
+        if (Files.exists(patch)) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "a rollback of %s is not complete".formatted(call.module()))
+                    .advise(
+                            "finish it with %s, or give up the files with %s",
+                            "safekit module start -m " + call.module(), "rm " + patch);
+        }
     }
 
     private void export(Call call, Consumer<ArchivePiece> pieces)

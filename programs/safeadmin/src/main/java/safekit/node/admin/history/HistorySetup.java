@@ -40,6 +40,9 @@ record HistorySetup(Histories histories, StoreKeeper stores, Mirrors mirrors) {
 
     void register(Handlers handlers) {
         handlers.addAction(HistoryOperations.ENABLE, this::enable);
+        handlers.add(
+                HistoryOperations.DATA_SIZE,
+                call -> new PointValue("" + new RestoreFiles(mirrors, call).size().allocated()));
         handlers.add(HistoryOperations.PREPARE, this::prepare);
         handlers.addAction(HistoryOperations.DISABLE, this::disable);
         handlers.addAction(HistoryOperations.DISCARD, this::discard);
@@ -60,7 +63,16 @@ record HistorySetup(Histories histories, StoreKeeper stores, Mirrors mirrors) {
                 FreedDirectories.of(config).stream()
                         .noneMatch(Path.of(wanted.directory())::startsWith),
                 "--store must be outside the replicated directories");
-        long data = new RestoreFiles(mirrors, call).size().allocated();
+        long data = 0;
+        for (String node :
+                context.nodes().of(module).stream().filter(histories.nodes()::isOnline).toList()) {
+            var size = HistoryOperations.DATA_SIZE.forModule(module.name());
+            data =
+                    Math.max(
+                            data,
+                            Long.parseLong(
+                                    histories.nodes().ask(node, size, PREPARE_TIMEOUT).value()));
+        }
         HistoryPlan plan = wanted.in(prepareThere(wanted, data, true));
         EncryptionComparison.refuse(
                 new EncryptionComparison(context, module.name(), config).sendingTo(plan.store()));
@@ -173,8 +185,13 @@ record HistorySetup(Histories histories, StoreKeeper stores, Mirrors mirrors) {
         while (Files.notExists(existing)) {
             existing = FileTree.parent(existing);
         }
+        VolumeSpace space = VolumeSpace.of(existing);
         long allowed =
-                plan.maxBytes(0, Math.max(0, VolumeSpace.of(existing).freeBytes() - expectedBytes));
+                plan.maxBytes(
+                        0,
+                        new HistoryPlan.Volume(
+                                space.totalBytes(),
+                                Math.max(0, space.freeBytes() - expectedBytes)));
         if (size > allowed) {
             throw new CommandFailed(
                             Code.CONFLICT,
@@ -208,12 +225,10 @@ record HistorySetup(Histories histories, StoreKeeper stores, Mirrors mirrors) {
                                     .with(ReplicaOperations.VALUE, Json.write(plan)));
         }
         call.step(
-                "%s no longer has a history. Its recovery points %s %s on %s"
-                        .formatted(
-                                module,
-                                deletes ? "were deleted from" : "stay in",
-                                plan.directory(),
-                                plan.node()));
+                (deletes
+                                ? "%s no longer has a history. Its recovery points were deleted from %s on %s"
+                                : "%s no longer has a history. Its recovery points stay in %s on %s, until you delete their file")
+                        .formatted(module, plan.directory(), plan.node()));
     }
 
     private void discard(Call call) throws IOException, CommandFailed {

@@ -26,8 +26,8 @@ import safekit.node.admin.replica.PointChoice;
 
 /** Creates and deletes the recovery points that have names. */
 record NamedPoints(Histories histories, StoreKeeper stores, StatusHandlers status) {
-    /** The hook of a package manager waits 45 s for everything. */
-    private static final Duration MARK_TIMEOUT = Duration.ofSeconds(25);
+    /** The hook of a package manager waits 30 s for everything. */
+    private static final Duration MARK_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration POLL = Duration.ofMillis(500);
     private static final int MAX_DAYS = 3650;
@@ -39,6 +39,8 @@ record NamedPoints(Histories histories, StoreKeeper stores, StatusHandlers statu
         handlers.add(
                 HistoryOperations.KEEP,
                 call -> new PointValue(histories.storeHere(call.module()).keep(call)));
+        handlers.addAction(
+                HistoryOperations.SPARE, call -> histories.storeHere(call.module()).spare(call));
         handlers.addAction(HistoryOperations.DELETE, this::delete);
     }
 
@@ -80,6 +82,9 @@ record NamedPoints(Histories histories, StoreKeeper stores, StatusHandlers statu
         }
         String occasion = call.get(HistoryOperations.OCCASION);
         try {
+            if (!histories.nodes().isOnline(plan.node())) {
+                throw new CommandFailed(Code.UNREACHABLE, plan.node() + " cannot be reached");
+            }
             String name = keepBefore(occasion, plan, take(call, Deadline.after(MARK_TIMEOUT)));
             call.warn(
                     "%1$s: to undo this %2$s, run: safekit point rollback %3$s -m %1$s"

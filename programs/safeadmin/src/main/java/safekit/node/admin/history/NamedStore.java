@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +17,9 @@ import safekit.api.catalog.HistoryOperations;
 import safekit.api.catalog.ReplicaOperations;
 import safekit.api.history.HistoryStore;
 import safekit.core.replication.replica.PointName;
+import safekit.core.replication.replica.PointRetention;
 import safekit.core.replication.replica.RecoveryPoint;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.VolumeSpace;
 import safekit.node.admin.platform.operation.Call;
@@ -27,6 +30,11 @@ import safekit.node.admin.replica.store.PointStore;
 record NamedStore(PointStore points) {
     /** For each store: guards its names, and keeps a point from being deleted while it gets one. */
     private static final Map<Path, Object> MONITORS = new ConcurrentHashMap<>();
+
+    /** For each store: the point that the last rollback has chosen. */
+    private static final Map<Path, Spared> SPARED = new ConcurrentHashMap<>();
+
+    private record Spared(long number, Deadline end) {}
 
     /** The content of the file {@code names}. */
     public record Names(List<PointName> all) {}
@@ -116,7 +124,7 @@ record NamedStore(PointStore points) {
         }
     }
 
-    void thin(int keepHours) throws IOException {
+    void thin(int keepHours, PointRetention.Space space) throws IOException {
         synchronized (monitor()) {
             List<RecoveryPoint> all = points.points();
             List<PointName> names = names();
@@ -126,7 +134,20 @@ record NamedStore(PointStore points) {
             if (valid.size() < names.size()) {
                 store(valid);
             }
-            points.thin(keepHours, numbers(valid));
+            var spared = new HashSet<>(numbers(valid));
+            Spared chosen = SPARED.get(points.root());
+            if (chosen != null && !chosen.end.hasPassed()) {
+                spared.add(chosen.number);
+            }
+            points.thin(keepHours, space, spared);
+        }
+    }
+
+    /** {@code point spare}. The points that a rollback takes itself could push out its target. */
+    void spare(Call call) throws IOException, CommandFailed {
+        synchronized (monitor()) {
+            long number = at(call.get(ReplicaOperations.POINT), call).number();
+            SPARED.put(points.root(), new Spared(number, Deadline.after(Duration.ofHours(6))));
         }
     }
 

@@ -77,9 +77,7 @@ record PointListing(Histories histories) {
                 items.add(listing.take());
             }
             if (listing.isMissing) {
-                throw new CommandFailed(
-                                Code.NOT_FOUND, "the recovery point has no directory " + directory)
-                        .advise("give its full path, without symbolic links");
+                throw missing(directory);
             }
         }
         items.removeIf(each -> each.path().equals("/" + PointStore.CONFIGURATION));
@@ -110,6 +108,9 @@ record PointListing(Histories histories) {
                                         true,
                                         call)) {
                     merge(then, now, changes);
+                    if (then.isMissing && now.isMissing) {
+                        throw missing(directory);
+                    }
                 }
             }
         }
@@ -146,6 +147,11 @@ record PointListing(Histories histories) {
                         (earlier, _) -> earlier.with("changed"));
             }
         }
+    }
+
+    private static CommandFailed missing(String directory) {
+        return new CommandFailed(Code.NOT_FOUND, "the recovery point has no directory " + directory)
+                .advise("give its full path, without symbolic links");
     }
 
     private static PointFiles result(RecoveryPoint point, List<Item> items) {

@@ -1,7 +1,7 @@
 package safekit.node.admin.history;
 
-import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
+import safekit.api.Operation;
 import safekit.api.Problem.Code;
 import safekit.api.backup.RestorePlan;
 import safekit.api.catalog.BackupOperations;
@@ -38,6 +39,7 @@ import safekit.node.admin.platform.module.FreedDirectories;
 import safekit.node.admin.platform.module.OptionalFiles;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.replica.Failures;
+import safekit.node.admin.replica.Nodes;
 import safekit.node.admin.replica.PointArchive;
 import safekit.node.disk.PrivateFile;
 import safekit.node.home.ModuleHome;
@@ -58,6 +60,9 @@ final class Rollback {
     /** A node whose failover is off waits for {@code prim} when it starts again. */
     private static final Duration PRIM_DELAY = Duration.ofSeconds(3);
 
+    private static final Duration ALONE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** What a patch leaves of the volume that has SafeKit's own files. */
     private static final long RESERVE_BYTES = 256 << 20;
 
     private final Histories histories;
@@ -139,24 +144,26 @@ final class Rollback {
         var feed = new HistoryFeed(histories.nodes(), module);
         var control = new NodeControl(context, call);
         String own = histories.nodes().own();
+        histories
+                .nodes()
+                .run(
+                        plan.node(),
+                        HistoryOperations.SPARE
+                                .forModule(plan.module())
+                                .with(ReplicaOperations.POINT, time));
         if (known.of(own).state().state().serves()) {
             String _ = storeCurrent(feed, plan, time, call); // Before anything is interrupted.
         }
+        boolean wasStopped = known.of(own).is(ModuleState.STOP);
         List<String> peers =
                 known.conditions().keySet().stream().filter(each -> !each.equals(own)).toList();
-        // A module that was stopped on both nodes is started on both.
         List<String> joining =
-                peers.stream()
-                        .filter(each ->
-                                !known.of(each).is(ModuleState.STOP)
-                                        || known.of(own).is(ModuleState.STOP))
-                        .toList();
+                peers.stream().filter(each -> !known.of(each).is(ModuleState.STOP)).toList();
+        boolean isOffered = false;
         DurableFile.write(module.rollbackRequest(), ProcessIdentity.own().print());
         try {
-            for (String peer : peers) {
-                if (!known.of(peer).is(ModuleState.STOP)) {
-                    control.stop(peer, 0);
-                }
+            for (String peer : joining) {
+                control.stop(peer, 0);
             }
             long id = restartUntilMount(feed, call);
             String before = storeCurrent(feed, plan, time, call);
@@ -166,13 +173,18 @@ final class Rollback {
                     module.rollbackDraft(),
                     module.rollbackOffer(id),
                     StandardCopyOption.ATOMIC_MOVE);
+            isOffered = true;
             awaitPatched(feed, id, name, call);
             call.step(
                     "%1$s is back at the recovery point of %2$s. To undo that, run: safekit point rollback %3$s -m %1$s"
                             .formatted(plan.module(), time, name));
+            joining = wasStopped ? peers : joining;
         } finally {
+            if (wasStopped && !isOffered) {
+                order(own, ControlOperations.STOP, "stop", call); // It may be stopped for a reason.
+            }
             deleteDrafts(module);
-            rejoin(joining, call);
+            joining.forEach(each -> order(each, ControlOperations.START, "start", call));
         }
         new ServingCheck(context, plan.module()).await(call);
         for (String peer : joining) {
@@ -190,15 +202,13 @@ final class Rollback {
     }
 
     /** Also after a cancellation. */
-    private void rejoin(List<String> peers, Call call) {
-        for (String peer : peers) {
-            try {
-                histories.nodes().run(peer, ControlOperations.START.forModule(call.module()));
-            } catch (IOException | CommandFailed e) {
-                call.warnWithLabel(
-                        "%s has not started again: %s. Run: safekit module start -m %s"
-                                .formatted(peer, Failures.reason(e), call.module()));
-            }
+    private void order(String node, Operation<?> operation, String verb, Call call) {
+        try {
+            histories.nodes().run(node, operation.forModule(call.module()));
+        } catch (IOException | CommandFailed e) {
+            call.warnWithLabel(
+                    "%s. Run: safekit module %s -m %s"
+                            .formatted(Failures.reason(e), verb, call.module()));
         }
     }
 
@@ -220,14 +230,21 @@ final class Rollback {
     /** Returns the id of the mount that waits for the patch. */
     private long restartUntilMount(HistoryFeed feed, Call call) throws IOException, CommandFailed {
         String module = call.module();
-        boolean isServing = context.states().of(module).state().serves();
-        String own = histories.nodes().own();
-        histories
-                .nodes()
-                .run(
-                        own,
-                        (isServing ? ControlOperations.STOPSTART : ControlOperations.PRIM)
-                                .forModule(module));
+        // With a secondary that this node could not stop, a restart would be a switchover.
+        if (!Poll.until(
+                ALONE_TIMEOUT,
+                POLL,
+                () -> context.states().of(module).state() != ModuleState.PRIM)) {
+            throw notRolledBack(module, "its secondary is still running");
+        }
+        boolean keepsProcess = context.states().of(module).state().serves();
+        if (keepsProcess) {
+            histories
+                    .nodes()
+                    .run(histories.nodes().own(), ControlOperations.STOPSTART.forModule(module));
+        } else {
+            startAsPrimary(module);
+        }
         Deadline standstill = Deadline.after(STANDSTILL);
         Deadline waiting = Deadline.after(PRIM_DELAY);
         while (!call.isCancelled()) {
@@ -240,18 +257,28 @@ final class Rollback {
                 standstill = Deadline.after(STANDSTILL);
                 waiting = Deadline.after(PRIM_DELAY);
             } else if (standstill.hasPassed()) {
-                throw new CommandFailed(
-                                Code.FAILED,
-                                "%s was not rolled back, because it stays %s"
-                                        .formatted(module, state))
-                        .advise("%s shows why", "safekit status -m " + module);
-            } else if (state.state() == ModuleState.WAIT && waiting.hasPassed()) {
-                waiting = Deadline.never();
-                histories.nodes().run(own, ControlOperations.PRIM.forModule(module));
+                throw notRolledBack(module, "it stays " + state);
+            } else if (keepsProcess && state.state() == ModuleState.WAIT && waiting.hasPassed()) {
+                keepsProcess = false;
+                startAsPrimary(module);
             }
             Poll.pause(POLL);
         }
         throw new CommandFailed(Code.CANCELLED, "the job was cancelled, and no data was changed");
+    }
+
+    private void startAsPrimary(String module) throws IOException, CommandFailed {
+        Nodes nodes = histories.nodes();
+        if (context.runs(module)) {
+            nodes.stop(nodes.own(), module);
+        }
+        nodes.run(nodes.own(), ControlOperations.PRIM.forModule(module));
+    }
+
+    private static CommandFailed notRolledBack(String module, String cause) {
+        return new CommandFailed(Code.FAILED, module + " was not rolled back")
+                .because(cause)
+                .advise("%s shows why", "safekit status -m " + module);
     }
 
     private void download(HistoryPlan plan, String current, String time, Call call)
@@ -263,31 +290,21 @@ final class Rollback {
                         .with(HistoryOperations.CURRENT, current)
                         .with(ReplicaOperations.POINT, time);
         PrivateFile.ensure(draft);
-        try (var out = new SparingOutput(draft)) {
-            new PointArchive(histories.nodes()).receive(plan.node(), request, out, call);
+        try (OutputStream out = Files.newOutputStream(draft)) {
+            PointArchive.Sink sink =
+                    bytes -> {
+                        if (VolumeSpace.of(draft).freeBytes() < RESERVE_BYTES) {
+                            throw new IOException(
+                                    "the volume of %s has no room for what differs"
+                                            .formatted(draft));
+                        }
+                        out.write(bytes);
+                    };
+            new PointArchive(histories.nodes()).receive(plan.node(), request, sink, call);
         } catch (CommandFailed failed) {
             throw call.isCancelled() ? failed : withAlternative(failed, time, call);
         }
         FileTree.sync(draft);
-    }
-
-    /** Leaves the reserve of the volume, which has SafeKit's own files. */
-    private static final class SparingOutput extends FilterOutputStream {
-        private final Path file;
-
-        SparingOutput(Path file) throws IOException {
-            super(Files.newOutputStream(file));
-            this.file = file;
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int length) throws IOException {
-            if (VolumeSpace.of(file).freeBytes() < RESERVE_BYTES) {
-                throw new IOException(
-                        "the volume of %s has no room for what differs".formatted(file));
-            }
-            out.write(bytes, offset, length);
-        }
     }
 
     /** The patch can no longer be cancelled. */

@@ -10,6 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.core.config.cluster.Lan;
+import safekit.core.config.cluster.Node;
+import safekit.core.config.module.network.LanReference;
 import safekit.core.config.module.network.ModulePorts;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.replication.replica.HistoryPlan;
@@ -24,6 +27,7 @@ import safekit.node.admin.platform.supervision.ExclusiveWork;
 import safekit.node.admin.replica.store.PointStore;
 import safekit.node.admin.replica.store.Receivers;
 import safekit.node.admin.replica.store.StoreVolume;
+import safekit.node.socket.HostNames;
 
 /**
  * Runs the stores of this node's histories: their receivers, their size and their thinning.
@@ -83,31 +87,61 @@ final class StoreKeeper {
     }
 
     private Optional<Problem> run(HistoryPlan plan, Kept kept) throws IOException, CommandFailed {
-        DaemonContext context = histories.context();
         var volume = StoreVolume.of(plan.store());
         PointStore store = volume.open();
-        int port = ModulePorts.history(context.modules().id(context.home().module(plan.module())));
-        setPort(plan.module(), port);
-        // The primary chooses the lan, and a change of the retention needs no new receiver.
-        ReplicaPlan place =
-                new HistoryPlan(plan.module(), plan.node(), plan.directory(), 0, 0).store();
-        receivers.ensure(
-                new Receivers.Order(place, null, false, "", port, histories.nodes().keyId(place)));
-        if (store.fill() != PointRetention.Space.AMPLE) {
-            long size = Files.size(volume.file());
-            long grown = plan.grownBytes(size, volume.freeOutside());
-            if (grown > size) {
-                volume.enlarge(grown);
-                return Optional.empty();
+        VolumeSpace around = VolumeSpace.of(volume.file());
+        var outside = new HistoryPlan.Volume(around.totalBytes(), around.freeBytes());
+        long size = Files.size(volume.file());
+        if (outside.needsSpace(volume.returnedBytes())) {
+            receivers.stop(plan.module());
+            if (thinIfDue(plan, store, PointRetention.Space.LOW, kept)) {
+                volume.trim();
             }
+            return Optional.of(plan.paused(outside));
         }
-        if (kept.nextThinning.hasPassed()) {
-            kept.nextThinning = Deadline.after(THINNING);
-            new NamedStore(store).thin(plan.keepHours());
+        if (volume.returnedBytes() > 0) {
+            volume.reallocate();
+            return Optional.empty();
         }
-        emptyTrash(store, kept);
+        receive(plan);
+        if (store.fill() != PointRetention.Space.AMPLE && plan.grownBytes(size, outside) > size) {
+            volume.enlarge(plan.grownBytes(size, outside));
+            return Optional.empty();
+        }
+        boolean _ = thinIfDue(plan, store, store.fill(), kept);
         VolumeSpace space = store.space();
         return plan.spaceProblem(space.totalBytes(), space.freeBytes());
+    }
+
+    private static boolean thinIfDue(
+            HistoryPlan plan, PointStore store, PointRetention.Space space, Kept kept)
+            throws IOException {
+        boolean isDue = kept.nextThinning.hasPassed();
+        if (isDue) {
+            kept.nextThinning = Deadline.after(THINNING);
+            new NamedStore(store).thin(plan.keepHours(), space);
+        }
+        emptyTrash(store, kept);
+        return isDue;
+    }
+
+    /** On the lan of the replication. A change of the retention needs no new receiver. */
+    private void receive(HistoryPlan plan) throws IOException, CommandFailed {
+        DaemonContext context = histories.context();
+        int port = ModulePorts.history(context.modules().id(context.home().module(plan.module())));
+        setPort(plan.module(), port);
+        LanReference reference = context.modules().requiredConfig(plan.module()).replicationLan();
+        Lan lan = reference == null ? null : reference.in(context.cluster().required().config());
+        Node own = lan == null ? null : lan.node(plan.node());
+        if (own == null) {
+            throw new IOException("the cluster has no lan for the replication");
+        }
+        ReplicaPlan place =
+                new HistoryPlan(plan.module(), plan.node(), plan.directory(), 0, 0).store();
+        String address = HostNames.address(own.ownAddress()).getHostAddress();
+        receivers.ensure(
+                new Receivers.Order(
+                        place, null, false, address, port, histories.nodes().keyId(place)));
     }
 
     /** It can take minutes, during which the store may have to grow. */

@@ -8,6 +8,7 @@ import safekit.api.catalog.InitOperations;
 import safekit.node.admin.platform.DaemonContext;
 import safekit.node.admin.platform.operation.Call;
 import safekit.node.admin.replica.Failures;
+import safekit.node.local.CollectedReports;
 
 /** The history that {@code init} gives a new mirror, on the node that is to be its secondary. */
 record HistoryOffer(DaemonContext context, InitAnswers answers, Call call) {
@@ -24,11 +25,20 @@ record HistoryOffer(DaemonContext context, InitAnswers answers, Call call) {
 
     /** The module works without a history, so a failure is only a note. */
     void enable() {
-        if (!isWanted()) {
+        if (!answers.replicates()) {
             return;
         }
         var enable = HistoryOperations.ENABLE.forModule(answers.text("module"));
         try {
+            if (!isWanted()) { // An earlier module with this name may have had one.
+                var _ =
+                        context.handlers()
+                                .invoke(
+                                        HistoryOperations.DISABLE,
+                                        answers.text("module"),
+                                        call.reportingTo(new CollectedReports()));
+                return;
+            }
             String own = context.cluster().required().ownNode();
             boolean isSource =
                     !call.has(InitOperations.SOURCE)

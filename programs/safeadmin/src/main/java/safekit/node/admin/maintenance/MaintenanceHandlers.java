@@ -131,19 +131,25 @@ record MaintenanceHandlers(DaemonContext context, MaintenanceKeeper keeper, Comm
     /** The package manager continues in any case, so every module gets its turn. */
     private void beginPackages(List<String> packages, ProcessIdentity owner, Call call)
             throws IOException, CommandFailed {
+        var affected = new ArrayList<String>();
         for (ModuleHome module : selected(call)) {
             try {
                 if (runs.beginPackages(module, packages, owner, call.author(), call)) {
-                    var mark = HistoryOperations.MARK.forModule(module.name());
-                    var _ =
-                            context.handlers()
-                                    .invoke(mark.with(HistoryOperations.OCCASION, "upgrade"), call);
+                    affected.add(module.name());
                 }
             } catch (IOException | CommandFailed e) {
                 call.warn(
                         "%s could not be prepared: %s. Afterwards, run: safekit status"
                                 .formatted(module.name(), e.getMessage()));
             }
+        }
+        // The hook does not wait for ever, and a history also has points without a name.
+        Deadline end = Deadline.after(Duration.ofSeconds(8));
+        for (int i = 0; i < affected.size() && !end.hasPassed(); i++) {
+            var mark = HistoryOperations.MARK.forModule(affected.get(i));
+            var _ =
+                    context.handlers()
+                            .invoke(mark.with(HistoryOperations.OCCASION, "upgrade"), call);
         }
     }
 

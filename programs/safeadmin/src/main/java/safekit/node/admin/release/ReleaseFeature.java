@@ -152,6 +152,9 @@ public record ReleaseFeature(DaemonContext context) implements Feature {
         if (Files.exists(module.restoring())) {
             return "the restore of a backup has not finished";
         }
+        if (Files.exists(module.rollbackPatch())) {
+            return "a rollback is not complete, and the module's next start finishes it";
+        }
         return context.runs(module.name())
                 ? null
                 : Volumes.inspect(module, config).wrong().stream()

@@ -141,7 +141,7 @@ public record Nodes(DaemonContext context) {
         }
     }
 
-    void stop(String node, String module) throws IOException, CommandFailed {
+    public void stop(String node, String module) throws IOException, CommandFailed {
         run(node, ControlOperations.STOP.forModule(module));
         run(node, ControlOperations.WAITSTOP.forModule(module));
     }

@@ -1,7 +1,6 @@
 package safekit.node.admin.replica;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -79,7 +78,7 @@ public record PointArchive(Nodes nodes) {
             try (var tar =
                     PipedProgram.start(target, tar(List.of("--ignore-zeros", "-xpf", "-")))) {
                 try {
-                    archive.receive(node, request, tar.process().getOutputStream(), call);
+                    archive.receive(node, request, tar.process().getOutputStream()::write, call);
                 } catch (CommandFailed failed) {
                     if (!tar.process().isAlive()) {
                         tar.awaitSuccess();
@@ -92,8 +91,13 @@ public record PointArchive(Nodes nodes) {
         }
     }
 
-    /** Writes the pieces of a node's answer to the stream, and reports the progress. */
-    public void receive(String node, Arguments<ArchivePiece> request, OutputStream into, Call call)
+    /** Takes the pieces of a download. */
+    public interface Sink {
+        void write(byte[] bytes) throws IOException;
+    }
+
+    /** Passes the pieces of a node's answer on, and reports the progress of a job. */
+    public void receive(String node, Arguments<ArchivePiece> request, Sink into, Call call)
             throws CommandFailed {
         var errors = new StringBuilder();
         var received = new AtomicLong();
@@ -103,13 +107,15 @@ public record PointArchive(Nodes nodes) {
                                 "point download",
                                 Duration.ofSeconds(1),
                                 () -> {
-                                    call.progress(
-                                            new Progress(
-                                                    "Downloaded %d MiB"
-                                                            .formatted(received.get() >> 20),
-                                                    0,
-                                                    0,
-                                                    -1));
+                                    if (call.operation().kind() == Operation.Kind.ACTION) {
+                                        call.progress(
+                                                new Progress(
+                                                        "Downloaded %d MiB"
+                                                                .formatted(received.get() >> 20),
+                                                        0,
+                                                        0,
+                                                        -1));
+                                    }
                                     if (call.isCancelled()) {
                                         session.abort();
                                     }

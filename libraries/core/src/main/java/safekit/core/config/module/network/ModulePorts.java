@@ -18,7 +18,7 @@ public final class ModulePorts {
 
     /** The TCP port on which a node of the pair receives the history. */
     public static int history(int moduleId) {
-        return replication(moduleId) + 1;
+        return replication(moduleId) + 2; // Kibana has 5601.
     }
 
     /**

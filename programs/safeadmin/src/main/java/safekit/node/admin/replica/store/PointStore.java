@@ -145,14 +145,15 @@ public record PointStore(Path root) {
     }
 
     public void thin(int keepHours) throws IOException {
-        thin(keepHours, Set.of());
+        thin(keepHours, fill(), Set.of());
     }
 
     /**
      * @param spared the numbers of points that must stay
      */
-    public void thin(int keepHours, Set<Long> spared) throws IOException {
-        for (RecoveryPoint each : PointRetention.expired(points(), keepHours, fill())) {
+    public void thin(int keepHours, PointRetention.Space space, Set<Long> spared)
+            throws IOException {
+        for (RecoveryPoint each : PointRetention.expired(points(), keepHours, space)) {
             if (!spared.contains(each.number())) {
                 delete(each);
             }

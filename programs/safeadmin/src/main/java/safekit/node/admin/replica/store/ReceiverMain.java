@@ -79,11 +79,7 @@ public final class ReceiverMain {
             SqliteLibrary.prepare(module.userVar().resolve("native"));
             destination = new ModuleDestination(module, order.failback(), order.discard(), trace);
         }
-        var address =
-                order.address().isEmpty()
-                        ? new InetSocketAddress(order.port())
-                        : new InetSocketAddress(
-                                InetAddress.ofLiteral(order.address()), order.port());
+        var address = new InetSocketAddress(InetAddress.ofLiteral(order.address()), order.port());
         var _ =
                 new ReplicaReceiver(
                         new ReplicaAddress(

@@ -32,7 +32,6 @@ public final class Receivers {
     /**
      * @param failback null to receive into the store, else into the module's directories
      * @param discard whether a failback may overwrite what the quarantine cannot take
-     * @param address on which to listen; empty for all
      * @param keyId changes with the cluster key, which the process reads itself
      */
     public record Order(

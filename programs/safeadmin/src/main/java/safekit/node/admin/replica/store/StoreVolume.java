@@ -78,8 +78,46 @@ public record StoreVolume(Path root) {
         if (kind != null) {
             create(kind, bytes);
         }
-        mount();
-        initialize();
+        try {
+            mount();
+            initialize();
+        } catch (IOException e) {
+            if (kind != null) {
+                delete();
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Exists while the file has holes. On a volume that compresses, it always seems to have some.
+     */
+    private Path trimmed() {
+        return root.resolve("trimmed");
+    }
+
+    /** Returns the unused space to the volume. Nothing may receive until {@link #reallocate}. */
+    public void trim() throws IOException {
+        if (Files.notExists(trimmed())) {
+            DurableFile.write(trimmed(), "");
+        }
+        Tool.run("fstrim", root);
+    }
+
+    public void reallocate() throws IOException, CommandFailed {
+        enlarge(Files.size(file()));
+        Files.delete(trimmed());
+    }
+
+    /** How much of its file the store has returned; more than 0 after a {@link #trim}. */
+    public long returnedBytes() throws IOException {
+        if (Files.notExists(trimmed())) {
+            return 0;
+        }
+        try (PinnedPath image = pin(file())) {
+            FileStatus status = image.status();
+            return Math.max(1, status.size - 512 * status.blocks);
+        }
     }
 
     private void createMountPoint() throws IOException, CommandFailed {
@@ -163,10 +201,7 @@ public record StoreVolume(Path root) {
                                                 .packageName));
     }
 
-    /**
-     * The file is allocated and never trimmed, because a file system does not survive a full volume
-     * beneath it.
-     */
+    /** The file is allocated, because a file system does not survive a full volume beneath it. */
     private void create(Snapshots kind, long bytes) throws IOException, CommandFailed {
         Path draft = Path.of(file(kind) + ".new");
         Files.deleteIfExists(draft);
@@ -209,7 +244,7 @@ public record StoreVolume(Path root) {
         }
     }
 
-    public long freeOutside() throws IOException {
+    private long freeOutside() throws IOException {
         return VolumeSpace.of(FileTree.parent(root)).freeBytes();
     }
 
