@@ -56,9 +56,9 @@ public final class HistoryOperations {
             Parameter.text("path")
                     .asOption("--path", "path")
                     .described("a directory as the application knows it, also inside an image");
-    public static final Parameter<Integer> PID =
-            Parameter.number("pid")
-                    .asOption("--pid", "nb")
+    public static final Parameter<Integer> OWNER =
+            Parameter.number("owner")
+                    .asOption("--owner", "pid")
                     .required()
                     .described("the process with which the sandbox ends");
 
@@ -218,10 +218,10 @@ public final class HistoryOperations {
             SUBJECT.action("point shell-command", Role.ADMIN, ShellCommand.class)
                     .summary(
                             "start the sandbox of a recovery point, and print the command line that enters it")
-                    .with(NAME, MODULE, AT, POINT, PID)
+                    .with(NAME, MODULE, AT, POINT, OWNER)
                     .is(Trait.PLUMBING, Trait.THIS_NODE_ONLY, Trait.USES_ENVIRONMENT)
                     .example(
-                            "safekit point shell-command -m db --pid 4711",
+                            "safekit point shell-command -m db --owner 4711",
                             "what safekit point shell does first")
                     .add();
 

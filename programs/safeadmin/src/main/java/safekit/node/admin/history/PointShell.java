@@ -72,7 +72,7 @@ final class PointShell {
     }
 
     ShellCommand start(Call call) throws IOException, CommandFailed {
-        ProcessIdentity owner = ProcessIdentity.of(call.get(HistoryOperations.PID));
+        ProcessIdentity owner = ProcessIdentity.of(call.get(HistoryOperations.OWNER));
         if (!call.caller().isRoot() || owner == null) {
             throw new CommandFailed(
                             Code.FORBIDDEN, "only root can open a shell on a recovery point")
