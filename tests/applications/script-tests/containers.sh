@@ -68,3 +68,17 @@ test_compose() { # with Podman's implementation of Docker's API
     ./start_prim
     await test -e /srv/app/web/secret
 }
+
+test_units_that_stop_containers_are_found() {
+    printf '%s\n' '#!/bin/sh' 'cd /srv/shop' 'docker compose down' | install /dev/stdin /run/stop-shop
+    printf '%s\n' '#!/bin/sh' 'rm /run/docker.sock' | install /dev/stdin /run/stop-other
+    install /dev/stdin /usr/local/bin/systemctl <<'END'
+#!/bin/sh
+case $* in
+list-units*) echo all.service ;;
+*Id,*) printf 'Id=%s.service\nExecStop={ argv[]=%s ; }\n\n' direct '/usr/bin/docker stop web' wrapped '/bin/sh /run/stop-shop' \
+    other /run/stop-other binary '/usr/bin/kill 1' ;;
+esac
+END
+    prints '^direct.service wrapped.service$' sh -c '"$0" units | xargs' "$templates/libexec/shared/containers"
+}
