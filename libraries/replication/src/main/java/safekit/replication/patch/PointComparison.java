@@ -13,25 +13,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import safekit.core.replication.FileId;
 import safekit.core.replication.Name;
 import safekit.core.replication.Path;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
+import safekit.linux.file.BtrfsInodes;
 import safekit.linux.file.FileExtents;
 import safekit.linux.file.FileStatus;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Finds the edits that turn one recovery point into another of the same store. It reads the
- * attributes of all files, but only the data whose blocks the two points do not share.
+ * Finds the edits that turn one recovery point into another of the same store. It reads only the
+ * data whose blocks the two points do not share.
  */
 public final class PointComparison {
     private static final int BLOCK = 4096;
@@ -51,6 +51,7 @@ public final class PointComparison {
     /** Those of these first names that the patch gives a new inode. */
     private final Set<Path> replaced = new HashSet<>();
 
+    private LongPredicate isUntouched = _ -> false;
     private long files;
     private long bytes;
     private long growth;
@@ -93,6 +94,12 @@ public final class PointComparison {
     }
 
     private long compareRoot(FileId root, StoredFile old, StoredFile next) throws IOException {
+        if (root.equals(FileId.root(0))) { // All directories of a point are in one subvolume.
+            Future<BtrfsInodes> listing = helper.submit(() -> BtrfsInodes.of(old.descriptor()));
+            BtrfsInodes wanted = BtrfsInodes.of(next.descriptor());
+            BtrfsInodes present = await(listing);
+            isUntouched = inode -> present.isSameIn(wanted, inode);
+        }
         oldLinks.clear();
         newLinks.clear();
         growth = 0;
@@ -105,10 +112,10 @@ public final class PointComparison {
      */
     private void compareDirectory(Path path, @Nullable StoredFile old, StoredFile next)
             throws IOException {
-        Future<SortedMap<Name, FileStatus>> listing =
-                helper.submit(() -> old == null ? new TreeMap<>() : old.entries());
-        SortedMap<Name, FileStatus> wanted = next.entries();
-        SortedMap<Name, FileStatus> present = await(listing);
+        Future<Map<Name, Long>> listing =
+                helper.submit(() -> old == null ? Map.of() : old.entries());
+        Map<Name, Long> wanted = next.entries();
+        Map<Name, Long> present = await(listing);
         long filesBefore = files;
         for (Name name : present.keySet()) {
             if (!wanted.containsKey(name)) {
@@ -117,14 +124,11 @@ public final class PointComparison {
             }
         }
         for (var each : wanted.entrySet()) {
-            FileStatus known = present.get(each.getKey());
-            if (known == null || !isUntouched(known, each.getValue())) {
-                try (var was =
-                                old == null || known == null
-                                        ? null
-                                        : old.open(each.getKey(), known);
-                        var is = next.open(each.getKey(), each.getValue())) {
-                    compareEntry(path.resolve(each.getKey()), was, is);
+            Name name = each.getKey();
+            if (!each.getValue().equals(present.get(name)) || !isUntouched.test(each.getValue())) {
+                try (var was = old == null || !present.containsKey(name) ? null : old.open(name);
+                        var is = next.open(name)) {
+                    compareEntry(path.resolve(name), was, is);
                 }
             }
         }
@@ -139,17 +143,6 @@ public final class PointComparison {
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
         }
-    }
-
-    /** A btrfs snapshot keeps inode numbers and change times. A copy on XFS has neither. */
-    private static boolean isUntouched(FileStatus old, FileStatus next) {
-        return !next.isDirectory()
-                && next.links == 1
-                && old.inode == next.inode
-                && old.ctimeSeconds == next.ctimeSeconds
-                && old.ctimeNanos == next.ctimeNanos
-                && old.mtime() == next.mtime()
-                && old.size == next.size;
     }
 
     private void compareEntry(Path path, @Nullable StoredFile old, StoredFile next)

@@ -3,9 +3,9 @@ package safekit.replication.patch;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.core.replication.Attributes;
 import safekit.core.replication.Moment;
@@ -36,7 +36,9 @@ record StoredFile(int descriptor, FileStatus status) implements AutoCloseable {
         }
     }
 
-    StoredFile open(Name name, FileStatus known) throws IOException {
+    StoredFile open(Name name) throws IOException {
+        var known = new FileStatus();
+        int _ = checked(LowerFile.status(descriptor, name.bytes(), known));
         return open(name.bytes(), known);
     }
 
@@ -49,15 +51,14 @@ record StoredFile(int descriptor, FileStatus status) implements AutoCloseable {
         return new StoredFile(checked(opened), known);
     }
 
-    SortedMap<Name, FileStatus> entries() throws IOException {
-        var all = new TreeMap<Name, FileStatus>();
+    /** The inode of each name. */
+    Map<Name, Long> entries() throws IOException {
+        var all = new HashMap<Name, Long>();
         DirectoryEntries entries = ENTRIES.get();
         int _ = checked(entries.start(descriptor, 0, Integer.MAX_VALUE));
         while (checked(entries.next()) > 0) {
             if (!entries.isDot()) {
-                var entry = new FileStatus();
-                int _ = checked(LowerFile.status(descriptor, entries.name(), entry));
-                all.put(Name.of(entries.name()), entry);
+                all.put(Name.of(entries.name()), entries.inode());
             }
         }
         return all;

@@ -2,12 +2,12 @@ package safekit.bench.replica;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import safekit.bench.figures.Figure;
 import safekit.bench.figures.Report;
 import safekit.bench.job.Postgres;
@@ -29,30 +29,32 @@ public record HistoryTrial(Report report, Pair pair) {
         PRIMARY
     }
 
-    /** pgbench, and the CPU time of the primary's module process for each transaction. */
+    private record Sample(Place place, double rate, double cpuMicros, double commitMillis) {}
+
+    /** pgbench, and the primary's own CPU time for each transaction. */
     public void measureCost(int rounds, int seconds) {
         var mirror = new Mirror(Release.of(pair), "db", 10, "commit='sync'").alone().joined();
         var server = new Postgres(mirror.directory().resolve("pg"), 5500);
         run(server.create());
         run(server.touchAllPages());
         run(server.pgbench(CLIENTS, seconds, ""));
-        var rates = new EnumMap<Place, List<Double>>(Place.class);
-        var costs = new EnumMap<Place, List<Double>>(Place.class);
+        var samples = new ArrayList<Sample>();
         List<Place> order = List.of(Place.values());
         for (int round = 0; round < rounds; round++, order = order.reversed()) {
             for (Place place : order) {
                 keepAt(place, mirror);
-                double cpu = mirror.cpuSeconds(pair.node1());
-                double rate = Postgres.rate(run(server.pgbench(CLIENTS, seconds, "")));
-                cpu = mirror.cpuSeconds(pair.node1()) - cpu;
-                rates.computeIfAbsent(place, _ -> new ArrayList<>()).add(rate);
-                costs.computeIfAbsent(place, _ -> new ArrayList<>())
-                        .add(cpu * 1e6 / (rate * seconds));
+                run(server.pgbench(CLIENTS, seconds, "")); // The new receiver compiles its code.
+                double cpu = primarySeconds();
+                String output = run(server.pgbench(CLIENTS, seconds, ""));
+                double rate = Postgres.rate(output);
+                cpu = (primarySeconds() - cpu) * 1e6 / (rate * seconds);
+                samples.add(new Sample(place, rate, cpu, Postgres.commitMillis(output)));
                 mirror.requirePaired();
             }
         }
-        publish("pgbench", "tps", rates);
-        publish("module_cpu", "us", costs);
+        publish("pgbench", "tps", samples, Sample::rate);
+        publish("primary_cpu", "us", samples, Sample::cpuMicros);
+        publish("commit", "ms", samples, Sample::commitMillis);
         keepAt(Place.NONE, mirror);
         run(server.discard());
         mirror.stopBoth();
@@ -67,14 +69,33 @@ public record HistoryTrial(Report report, Pair pair) {
         }
     }
 
-    private void publish(String name, String unit, Map<Place, List<Double>> samples) {
-        samples.forEach((place, values) ->
-                report.add(
-                        Figure.median(
-                                name + "." + place.name().toLowerCase(Locale.ROOT),
-                                unit,
-                                values,
-                                Objects.requireNonNull(samples.get(Place.NONE)))));
+    /** The CPU time of node1's processes and of their ended children, which excludes pgbench. */
+    private double primarySeconds() {
+        String ticks =
+                run(
+                        "sh",
+                        "-c",
+                        "cat /proc/[0-9]*/stat | sed 's/.*) //' | awk '{ t += $12 + $13 + $14 + $15 } END { print t }'");
+        return Double.parseDouble(ticks) / 100;
+    }
+
+    private void publish(
+            String name, String unit, List<Sample> samples, ToDoubleFunction<Sample> value) {
+        Map<Place, List<Double>> values =
+                samples.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Sample::place,
+                                        Collectors.mapping(
+                                                value::applyAsDouble, Collectors.toList())));
+        for (Place place : Place.values()) {
+            report.add(
+                    Figure.median(
+                            name + "." + place.name().toLowerCase(Locale.ROOT),
+                            unit,
+                            values.getOrDefault(place, List.of()),
+                            values.getOrDefault(Place.NONE, List.of())));
+        }
     }
 
     /**

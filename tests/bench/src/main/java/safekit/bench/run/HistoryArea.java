@@ -2,7 +2,6 @@ package safekit.bench.run;
 
 import safekit.bench.figures.Report;
 import safekit.bench.replica.HistoryTrial;
-import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.lab.host.Lab;
 import safekit.lab.product.NotesModule;
 import safekit.lab.product.Pair;
@@ -34,7 +33,7 @@ final class HistoryArea implements PairArea {
             Area.telling(
                     pair::describe,
                     () -> {
-                        trial.measureCost(request.quick() ? 2 : 4, request.quick() ? 10 : 20);
+                        trial.measureCost(3, request.quick() ? 5 : 15);
                         trial.measureCommands(request.quick() ? 10 : 1);
                     });
         }

@@ -39,10 +39,9 @@ final class FileListing implements AutoCloseable {
     private @Nullable PipedProgram program;
     private @Nullable Scanner records;
 
-    /** The next record, with one character for each byte; null at the end. */
-    @Nullable String next;
-
-    boolean isMissing;
+    private @Nullable String next;
+    private boolean hasBegun;
+    private boolean isMissing;
 
     FileListing(
             Home home,
@@ -65,7 +64,6 @@ final class FileListing implements AutoCloseable {
                         each -> PointArchive.holdsImage(Path.of(tree.toString(), each)));
         try {
             start(store, tree, selection, find);
-            advance();
         } catch (IOException e) {
             close();
             throw e;
@@ -91,6 +89,20 @@ final class FileListing implements AutoCloseable {
         }
     }
 
+    /** The next record, with one character for each byte; null at the end. */
+    @Nullable String peek() throws IOException {
+        if (!hasBegun) {
+            hasBegun = true;
+            advance();
+        }
+        return next;
+    }
+
+    /** Whether the point has no such directory. It is known once {@link #peek} has run. */
+    boolean isMissing() {
+        return isMissing;
+    }
+
     private void advance() throws IOException {
         next = null;
         if (program == null) {
@@ -112,7 +124,7 @@ final class FileListing implements AutoCloseable {
     }
 
     Item take() throws IOException {
-        String record = Objects.requireNonNull(next);
+        String record = Objects.requireNonNull(peek());
         advance();
         int end = record.lastIndexOf('\1');
         String[] fields = record.substring(end + 1).split("[ .]", -1);

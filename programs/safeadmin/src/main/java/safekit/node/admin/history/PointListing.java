@@ -73,10 +73,10 @@ record PointListing(Histories histories) {
                                 directory,
                                 false,
                                 call)) {
-            while (listing.next != null && items.size() <= PointFiles.MAX_FILES) {
+            while (listing.peek() != null && items.size() <= PointFiles.MAX_FILES) {
                 items.add(listing.take());
             }
-            if (listing.isMissing) {
+            if (listing.isMissing()) {
                 throw missing(directory);
             }
         }
@@ -108,7 +108,7 @@ record PointListing(Histories histories) {
                                         true,
                                         call)) {
                     merge(then, now, changes);
-                    if (then.isMissing && now.isMissing) {
+                    if (then.isMissing() && now.isMissing()) {
                         throw missing(directory);
                     }
                 }
@@ -133,9 +133,13 @@ record PointListing(Histories histories) {
 
     private static void merge(FileListing then, FileListing now, Map<String, Item> changes)
             throws IOException {
-        while ((then.next != null || now.next != null) && changes.size() <= PointFiles.MAX_FILES) {
-            int order =
-                    then.next == null ? 1 : now.next == null ? -1 : then.next.compareTo(now.next);
+        while (changes.size() <= PointFiles.MAX_FILES) {
+            String earlier = then.peek();
+            String later = now.peek();
+            if (earlier == null && later == null) {
+                return;
+            }
+            int order = earlier == null ? 1 : later == null ? -1 : earlier.compareTo(later);
             Item old = order <= 0 ? then.take() : null;
             Item current = order >= 0 ? now.take() : null;
             if (old != null && current == null) {
@@ -144,7 +148,7 @@ record PointListing(Histories histories) {
                 changes.merge(
                         current.path(),
                         current.with("added"),
-                        (earlier, _) -> earlier.with("changed"));
+                        (stored, _) -> stored.with("changed"));
             }
         }
     }
