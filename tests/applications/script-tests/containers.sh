@@ -72,8 +72,7 @@ test_compose() { # with Podman's implementation of Docker's API
 test_units_that_stop_containers_are_found() {
     printf '%s\n' '#!/bin/sh' 'cd /srv/shop' 'docker compose down' | install /dev/stdin /run/stop-shop
     printf '%s\n' '#!/bin/sh' 'rm /run/docker.sock' | install /dev/stdin /run/stop-other
-    install /dev/stdin /usr/local/bin/systemctl <<'END'
-#!/bin/sh
+    stand_in systemctl <<'END'
 case $* in
 list-units*) echo all.service ;;
 *Id,*) printf 'Id=%s.service\nExecStop={ argv[]=%s ; }\n\n' direct '/usr/bin/docker stop web' wrapped '/bin/sh /run/stop-shop' \
