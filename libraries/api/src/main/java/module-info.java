@@ -25,6 +25,7 @@ module safekit.api {
     exports safekit.api.monitoring;
     exports safekit.api.notification;
     exports safekit.api.release;
+    exports safekit.api.remedy;
     exports safekit.api.replica;
     exports safekit.api.replication;
     exports safekit.api.event;

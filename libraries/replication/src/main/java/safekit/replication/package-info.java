@@ -7,8 +7,9 @@
  * during a network call. Every queue is bounded. Nothing here decides which node is primary: the
  * mirror's state machine does that, through {@link safekit.replication.ReplicationEngine}.
  *
- * <p>The module process uses only this package, {@code replica}, {@code settings} and {@code
- * quarantine}. docs/design/write-path.md lists all packages; each uses only those below it.
+ * <p>The module process uses only this package, {@code patch}, {@code replica}, {@code settings}
+ * and {@code quarantine}. docs/design/write-path.md lists all packages; each uses only those below
+ * it.
  *
  * <ul>
  *   <li>{@link safekit.replication.ReplicationEngine}: executes the effects of the state machine,

@@ -32,6 +32,7 @@ class ArchitectureTest {
     private static final List<String> REPLICATION =
             List.of(
                     "safekit.replication",
+                    "safekit.replication.patch",
                     "safekit.replication.replica",
                     "safekit.replication.verification",
                     "safekit.replication.secondary",

@@ -37,6 +37,7 @@ class FeaturesTest {
                     "maintenance",
                     "monitoring",
                     "release",
+                    "replica",
                     "restore");
 
     /**

@@ -84,7 +84,10 @@ class MechanismsTest {
                         "ApplicationMark",
                         "Delivery",
                         "Installation",
+                        "PendingRollback",
                         "PointStore",
+                        "Rollback",
+                        "Snapshots",
                         "Userlogs",
                         "VirtualHosts",
                         // They check something between writing and renaming.

@@ -19,8 +19,7 @@ public record PointFiles(String point, List<Item> files, boolean truncated) impl
      *
      * @param path as the application knows it
      * @param type {@code file}, {@code directory}, {@code link} or {@code other}
-     * @param change {@code added}, {@code changed} or {@code deleted}; null in a directory's
-     *     listing
+     * @param change "added", "changed" or "deleted"; null in a directory's listing
      */
     public record Item(
             String path, String type, long bytes, String modified, @Nullable String change) {

@@ -59,6 +59,7 @@ public final class ProtocolLevels {
                             HistoryOperations.PREPARE,
                             HistoryOperations.RESTORE,
                             HistoryOperations.ROLLBACK,
+                            HistoryOperations.SHELL,
                             HistoryOperations.SHELL_COMMAND,
                             HistoryOperations.SPARE,
                             HistoryOperations.TAKE,

@@ -2,6 +2,7 @@ package safekit.replication.replica;
 
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import safekit.core.replication.replica.FeedKind;
 import safekit.linux.fuse.Change;
 import safekit.linux.fuse.ChangeSink;
 import safekit.linux.fuse.Reply;
@@ -20,15 +21,20 @@ final class FeedSink implements ChangeSink {
     private final ChangeRecorder recorder;
     private final Supplier<@Nullable FeedSession> current;
 
+    private static final ThreadLocal<@Nullable FeedSession> BY_REPLICA = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable FeedSession> BY_HISTORY = new ThreadLocal<>();
+
     /** The session that has admitted this thread's change. */
-    private final ThreadLocal<@Nullable FeedSession> admitted = new ThreadLocal<>();
+    private final ThreadLocal<@Nullable FeedSession> admitted;
 
     FeedSink(
+            FeedKind kind,
             ChangeSink pair,
             int directory,
             TreeAccess tree,
             ChangeRecorder recorder,
             Supplier<@Nullable FeedSession> current) {
+        admitted = kind == FeedKind.REPLICA ? BY_REPLICA : BY_HISTORY;
         this.pair = pair;
         this.directory = directory;
         this.tree = tree;

@@ -98,7 +98,7 @@ public final class ReplicaFeed {
 
     /** The sink for the primary's mount of this directory. */
     public ChangeSink around(ChangeSink pairSink, int directory) {
-        return new FeedSink(pairSink, directory, tree, recorder, () -> attached);
+        return new FeedSink(kind, pairSink, directory, tree, recorder, () -> attached);
     }
 
     /** The tree for changes that do not come through the mounts, such as the secondary's. */

@@ -23,6 +23,7 @@ final class Mount {
         START
     }
 
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     private record Offer(Map<Integer, Long> patch, long[] wanted) {}
 
     private final Node node;

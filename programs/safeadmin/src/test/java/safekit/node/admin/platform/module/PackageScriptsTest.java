@@ -61,6 +61,7 @@ class PackageScriptsTest {
         program("bin/groupadd", "echo \"$*\" >>\"$VAR/group\"\n");
         program("safe/safekit", SAFEKIT);
         program("safe/private/bin/firewallcfg", "echo \"firewallcfg $*\" >>\"$CALLS\"\n");
+        program("safe/private/bin/close-stores", "echo close-stores >>\"$CALLS\"\n");
         program("safe/private/bin/leave", "echo leave >>\"$CALLS\"\n");
         String replicates =
                 """
@@ -133,6 +134,7 @@ class PackageScriptsTest {
                             "leave",
                             "systemctl stop safewebserver.service safeadmin.service safenotif.service",
                             "systemctl --quiet disable safewebserver.service safeadmin.service",
+                            "close-stores",
                             "firewallcfg close");
             assertThat(daemon.isAlive()).isFalse();
             assertThat(directory.resolve("var/removed")).exists();

@@ -1,4 +1,4 @@
-package safekit.api.catalog;
+package safekit.api.remedy;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Parameter;
+import safekit.api.catalog.Catalog;
+import safekit.api.catalog.MonitoringOperations;
 import safekit.api.monitoring.Remedy.Action;
 
 /**

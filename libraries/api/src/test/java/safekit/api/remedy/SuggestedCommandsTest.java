@@ -1,4 +1,4 @@
-package safekit.api.catalog;
+package safekit.api.remedy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
