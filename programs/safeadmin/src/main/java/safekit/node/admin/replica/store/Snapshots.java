@@ -69,7 +69,7 @@ enum Snapshots {
             Files.createDirectory(tree);
         }
 
-        /** Only the receiver copies, or safeadmin while there is none. */
+        // Only the receiver copies, or safeadmin while there is none.
         @Override
         void copy(Path root, Path tree, Path copy, boolean isWritable) throws IOException {
             Path draft = root.resolve("draft");
