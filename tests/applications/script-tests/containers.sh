@@ -76,7 +76,7 @@ test_units_that_stop_containers_are_found() {
 case $* in
 list-units*) echo all.service ;;
 *Id,*) printf 'Id=%s.service\nExecStop={ argv[]=%s ; }\n\n' direct '/usr/bin/docker stop web' wrapped '/bin/sh /run/stop-shop' \
-    other /run/stop-other binary '/usr/bin/kill 1' ;;
+    other /run/stop-other binary '/usr/bin/kill 1' docker /run/stop-shop ;;
 esac
 END
     prints '^direct.service wrapped.service$' sh -c '"$0" units | xargs' "$templates/libexec/shared/containers"

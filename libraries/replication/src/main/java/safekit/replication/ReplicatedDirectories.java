@@ -436,13 +436,27 @@ public final class ReplicatedDirectories implements Closeable {
     /** The first directory that {@link #writeReceipt} has not marked with this number. */
     public Optional<Path> withoutReceipt(long number) throws IOException {
         for (int i = 0; i < paths.size(); i++) {
-            if (DirectoryMark.of(trees.get(i).descriptor(), paths.get(i), DirectoryMark.RECEIPT)
-                    .filter(mark -> mark.holds(number))
-                    .isEmpty()) {
+            if (!hasReceipt(i, number)) {
                 return Optional.of(paths.get(i));
             }
         }
         return Optional.empty();
+    }
+
+    /** How many directories {@link #writeReceipt} has marked with this number. */
+    public int countReceipts(long number) throws IOException {
+        int count = 0;
+        for (int i = 0; i < paths.size(); i++) {
+            count += hasReceipt(i, number) ? 1 : 0;
+        }
+        return count;
+    }
+
+    private boolean hasReceipt(int index, long number) throws IOException {
+        return DirectoryMark.of(
+                        trees.get(index).descriptor(), paths.get(index), DirectoryMark.RECEIPT)
+                .filter(mark -> mark.holds(number))
+                .isPresent();
     }
 
     /** The positions of the directories that were added to paired data and are not paired yet. */

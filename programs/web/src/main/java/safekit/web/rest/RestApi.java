@@ -216,6 +216,8 @@ public final class RestApi {
                     exchange.setFileName(archiveName(request.arguments()));
                     if (piece.size() != 0) {
                         exchange.setHeader("Content-Length", Long.toString(piece.size()));
+                    } else { // Without chunks, a failure would look like the end.
+                        exchange.setHeader("Transfer-Encoding", "chunked");
                     }
                     if (isSnapshot && !call.diagnostics().isEmpty()) {
                         exchange.setHeader("X-Snapshot-Missing", missing(call.diagnostics()));

@@ -130,12 +130,14 @@ class HistoryTest {
 
     @Test
     void a_power_loss_during_a_rollback_leaves_the_old_or_the_new_state() {
-        try (Pair pair = open(NotesModule.quick(), 4L << 30)) {
+        try (Pair pair =
+                Pair.open(NotesModule.quick(), Pair.dist(), Lab.open(4L << 30), (_, _) -> {})) {
             Node node1 = pair.node1();
-            node1.sh(WRITE + "; mkdir many; cd many; seq 10000 | xargs touch").orThrow();
+            node1.sh(WRITE + "; mkdir ../many; cd ../many; seq 10000 | xargs touch").orThrow();
+            pair.paired();
             point(node1, "enable").orThrow();
             point(node1, "create good").orThrow();
-            node1.sh(DAMAGE + "; rm -r many; sync -f .").orThrow();
+            node1.sh(DAMAGE + "; mv ../many ../moved; sync -f .").orThrow();
             String damaged = state(node1);
 
             cutPowerWhen(pair, "rollback.request");
@@ -145,7 +147,8 @@ class HistoryTest {
             pair.converges();
             for (Node node : pair.nodes()) {
                 assertThat(
-                                node.sh("cd replicated/data; ls many | wc -l; cat linked; ls added")
+                                node.sh(
+                                                "cd replicated/data; ls ../many | wc -l; cat linked; ls added ../moved")
                                         .out())
                         .isEqualTo("10000\nfirst\n");
             }

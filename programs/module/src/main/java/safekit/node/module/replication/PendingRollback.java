@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Poll;
@@ -59,12 +60,17 @@ final class PendingRollback {
             awaitPatch();
         }
         if (Files.exists(home.rollbackPatch())
-                && served.withoutReceipt(patchNumber()).isPresent()) {
+                && (served.countReceipts(APPLIED) > 0
+                        || served.countReceipts(patchNumber()) == 0)) {
             discard(); // It is applied already, or an administrator has started on other data.
         }
         if (Files.exists(home.rollbackPatch())) {
             state = state.in(Phase.APPLYING, "");
             try {
+                Optional<Path> other = served.withoutReceipt(patchNumber());
+                if (other.isPresent()) {
+                    throw new IOException(other.get() + " was added or replaced since it began");
+                }
                 DurableFile.syncDirectory(home.userVar());
                 engine.apply(engine.patch(home.rollbackPatch()));
             } catch (IOException e) {
@@ -94,6 +100,7 @@ final class PendingRollback {
             Files.move(offer, home.rollbackPatch(), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             state = state.in(Phase.REFUSED, String.valueOf(e.getMessage()));
+            Poll.until(Deadline.UNLIMITED, POLL, () -> !isRequested()); // It may stop the module.
         }
         Files.deleteIfExists(home.rollbackRequest());
     }

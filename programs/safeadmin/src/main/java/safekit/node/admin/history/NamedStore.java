@@ -17,7 +17,6 @@ import safekit.api.catalog.HistoryOperations;
 import safekit.api.catalog.ReplicaOperations;
 import safekit.api.history.HistoryStore;
 import safekit.core.replication.replica.PointName;
-import safekit.core.replication.replica.PointRetention;
 import safekit.core.replication.replica.RecoveryPoint;
 import safekit.linux.concurrent.Deadline;
 import safekit.linux.file.DurableFile;
@@ -124,7 +123,7 @@ record NamedStore(PointStore points) {
         }
     }
 
-    void thin(int keepHours, PointRetention.Space space) throws IOException {
+    void thin(int keepHours) throws IOException {
         synchronized (monitor()) {
             List<RecoveryPoint> all = points.points();
             List<PointName> names = names();
@@ -139,7 +138,7 @@ record NamedStore(PointStore points) {
             if (chosen != null && !chosen.end.hasPassed()) {
                 spared.add(chosen.number);
             }
-            points.thin(keepHours, space, spared);
+            points.thin(keepHours, spared);
         }
     }
 

@@ -159,7 +159,7 @@ final class Rollback {
                 known.conditions().keySet().stream().filter(each -> !each.equals(own)).toList();
         List<String> joining =
                 peers.stream().filter(each -> !known.of(each).is(ModuleState.STOP)).toList();
-        boolean isOffered = false;
+        boolean isUnchanged = true;
         DurableFile.write(module.rollbackRequest(), ProcessIdentity.own().print());
         try {
             for (String peer : joining) {
@@ -173,14 +173,16 @@ final class Rollback {
                     module.rollbackDraft(),
                     module.rollbackOffer(id),
                     StandardCopyOption.ATOMIC_MOVE);
-            isOffered = true;
-            awaitPatched(feed, id, name, call);
+            isUnchanged = false;
+            HistoryWords.Rollback outcome = awaitOutcome(feed, id, name, call);
+            isUnchanged = outcome.phase() == Phase.REFUSED;
+            requireDone(outcome, call);
             call.step(
                     "%1$s is back at the recovery point of %2$s. To undo that, run: safekit point rollback %3$s -m %1$s"
                             .formatted(plan.module(), time, name));
             joining = wasStopped ? peers : joining;
         } finally {
-            if (wasStopped && !isOffered) {
+            if (wasStopped && isUnchanged) {
                 order(own, ControlOperations.STOP, "stop", call); // It may be stopped for a reason.
             }
             deleteDrafts(module);
@@ -308,8 +310,8 @@ final class Rollback {
     }
 
     /** The patch can no longer be cancelled. */
-    private static void awaitPatched(HistoryFeed feed, long id, String before, Call call)
-            throws IOException, CommandFailed {
+    private static HistoryWords.Rollback awaitOutcome(
+            HistoryFeed feed, long id, String before, Call call) throws IOException, CommandFailed {
         while (true) {
             HistoryWords.Rollback progress = feed.rollback();
             if (progress.id() != id) {
@@ -319,25 +321,27 @@ final class Rollback {
                                 "it has either the old or the new state, as %s shows",
                                 "safekit point changes %s -m %s".formatted(before, call.module()));
             }
-            switch (progress.phase()) {
-                case DONE -> {
-                    return;
-                }
-                case REFUSED ->
-                        throw new CommandFailed(
-                                        Code.CONFLICT,
-                                        "the rollback was refused, and no data was changed")
-                                .because(progress.error());
-                case FAILED ->
-                        throw new CommandFailed(
-                                        Code.FAILED,
-                                        "the rollback is not complete, so the application cannot start")
-                                .because(progress.error())
-                                .advise(
-                                        "it continues by itself when that is fixed; see %s",
-                                        "safekit status -m " + call.module());
-                case NONE, WAITING, APPLYING -> Poll.pause(POLL);
+            if (progress.phase() != Phase.WAITING && progress.phase() != Phase.APPLYING) {
+                return progress;
             }
+            Poll.pause(POLL);
+        }
+    }
+
+    private static void requireDone(HistoryWords.Rollback outcome, Call call) throws CommandFailed {
+        if (outcome.phase() == Phase.REFUSED) {
+            throw new CommandFailed(
+                            Code.CONFLICT, "the rollback was refused, and no data was changed")
+                    .because(outcome.error());
+        }
+        if (outcome.phase() == Phase.FAILED) {
+            throw new CommandFailed(
+                            Code.FAILED,
+                            "the rollback is not complete, so the application cannot start")
+                    .because(outcome.error())
+                    .advise(
+                            "it continues by itself when that is fixed; see %s",
+                            "safekit status -m " + call.module());
         }
     }
 }

@@ -94,7 +94,7 @@ final class StoreKeeper {
         long size = Files.size(volume.file());
         if (outside.needsSpace(volume.returnedBytes())) {
             receivers.stop(plan.module());
-            if (thinIfDue(plan, store, PointRetention.Space.LOW, kept)) {
+            if (thinIfDue(plan, store, kept)) {
                 volume.trim();
             }
             return Optional.of(plan.paused(outside));
@@ -108,18 +108,17 @@ final class StoreKeeper {
             volume.enlarge(plan.grownBytes(size, outside));
             return Optional.empty();
         }
-        boolean _ = thinIfDue(plan, store, store.fill(), kept);
+        boolean _ = thinIfDue(plan, store, kept);
         VolumeSpace space = store.space();
         return plan.spaceProblem(space.totalBytes(), space.freeBytes());
     }
 
-    private static boolean thinIfDue(
-            HistoryPlan plan, PointStore store, PointRetention.Space space, Kept kept)
+    private static boolean thinIfDue(HistoryPlan plan, PointStore store, Kept kept)
             throws IOException {
         boolean isDue = kept.nextThinning.hasPassed();
         if (isDue) {
             kept.nextThinning = Deadline.after(THINNING);
-            new NamedStore(store).thin(plan.keepHours(), space);
+            new NamedStore(store).thin(plan.keepHours());
         }
         emptyTrash(store, kept);
         return isDue;

@@ -145,15 +145,14 @@ public record PointStore(Path root) {
     }
 
     public void thin(int keepHours) throws IOException {
-        thin(keepHours, fill(), Set.of());
+        thin(keepHours, Set.of());
     }
 
     /**
      * @param spared the numbers of points that must stay
      */
-    public void thin(int keepHours, PointRetention.Space space, Set<Long> spared)
-            throws IOException {
-        for (RecoveryPoint each : PointRetention.expired(points(), keepHours, space)) {
+    public void thin(int keepHours, Set<Long> spared) throws IOException {
+        for (RecoveryPoint each : PointRetention.expired(points(), keepHours, fill())) {
             if (!spared.contains(each.number())) {
                 delete(each);
             }

@@ -104,8 +104,14 @@ public record StoreVolume(Path root) {
         Tool.run("fstrim", root);
     }
 
-    public void reallocate() throws IOException, CommandFailed {
-        enlarge(Files.size(file()));
+    /** Mounts it again: a write to a hole may have failed, and btrfs trims no range twice. */
+    public void reallocate() throws IOException {
+        try (PinnedPath image = pin(file())) {
+            Tool.run("fallocate", "-l", Files.size(image.path()), image.path());
+            FileTree.sync(image.path());
+        }
+        close();
+        mount();
         Files.delete(trimmed());
     }
 
