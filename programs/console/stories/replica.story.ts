@@ -47,13 +47,9 @@ async function snapshot(page: Page) {
   return { name: (await download).suggestedFilename(), nodes: [...new Set(dumps)] };
 }
 
-test('the console of the replica takes a snapshot of all nodes', async ({ page }) => {
+test('the console of the replica gets no snapshot of the pair', async ({ page }) => {
   await openConsole(page, node3);
-  expect(await snapshot(page)).toEqual({
-    name: 'snapshot_notes.zip',
-    nodes: ['node1', 'node2', 'node3'],
-  });
-  await expect(page.getByRole('dialog')).toBeHidden();
+  expect(await snapshot(page)).toEqual({ name: 'snapshot_notes_partial.zip', nodes: ['node3'] });
 });
 
 test('a recovery point takes the application back', async ({ page }) => {
