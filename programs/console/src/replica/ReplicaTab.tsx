@@ -101,13 +101,18 @@ function Actions({ view, report: { plan }, via }: Props & { via: string }) {
     (each) => each.node === plan?.node && each.module !== view.module,
   );
   if (!plan && candidates.length === 0) return <p>{t('needsNode')}</p>;
-  const move = (kind: 'promote' | 'failback', hasCompany: boolean) =>
-    plan && (
-      <>
-        <RecoveryButton recovery={{ kind, module: view.module, node: plan.node }} />
-        {hasCompany && <RecoveryButton recovery={{ kind: `${kind}-all`, node: plan.node }} />}
-      </>
+  const move = (kind: 'promote' | 'failback', hasCompany: boolean) => {
+    // A restricted replica may not overwrite the pair unless the pair asks for it.
+    const node = kind === 'failback' && pair.includes(via) ? via : plan?.node;
+    return (
+      node && (
+        <>
+          <RecoveryButton recovery={{ kind, module: view.module, node }} />
+          {hasCompany && <RecoveryButton recovery={{ kind: `${kind}-all`, node }} />}
+        </>
+      )
     );
+  };
   return (
     <div className="sk-module-row">
       {isEditable && (
