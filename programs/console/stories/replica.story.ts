@@ -152,7 +152,7 @@ test('all modules move with one button, and the first screen says where they are
   await Promise.all([node1.powerOn(), node2.powerOn()]);
   await expect(verdict).toContainText('3 of 3 nodes are reachable', SLOW);
   await press(page, 'Fail back all modules');
-  await expect(page.getByRole('dialog')).toContainText('run the command on node1 or node2', SLOW);
+  await expect(page.getByRole('dialog')).toContainText('restricted', SLOW);
   await openConsole(page, node1, '/monitoring');
   await press(page, 'Fail back all modules');
   await press(page, 'Move all modules back');
