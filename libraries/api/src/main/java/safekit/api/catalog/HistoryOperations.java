@@ -62,8 +62,10 @@ public final class HistoryOperations {
                     .required()
                     .described("the process with which the sandbox ends");
 
-    /** What is about to happen, such as {@code upgrade}. */
-    public static final Parameter<String> OCCASION = Parameter.name("occasion");
+    public static final Parameter<String> OCCASION =
+            Parameter.name("occasion")
+                    .asOption("--occasion", "word")
+                    .described("what is about to happen, such as upgrade");
 
     public static final Parameter<String> CURRENT = Parameter.text("current").required();
     public static final Parameter<Long> DATA_BYTES = Parameter.longNumber("data").required();
@@ -226,10 +228,14 @@ public final class HistoryOperations {
                     .add();
 
     public static final Operation<Done> MARK =
-            SUBJECT.unauditedPeerAction("point mark")
+            SUBJECT.action("point mark", Role.ADMIN)
                     .summary(
                             "name a new recovery point before a risky step, if the module has a history")
-                    .with(MODULE, OCCASION)
+                    .with(MODULE, OCCASION.required())
+                    .is(Trait.PLUMBING, Trait.UNAUDITED)
+                    .example(
+                            "safekit point mark -m office --occasion upgrade",
+                            "what a package manager in a whole server causes")
                     .add();
 
     public static final Operation<PointValue> PREPARE =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -173,6 +174,49 @@ class HistoryTest {
                 .orThrow();
         pair.nodes().forEach(each -> each.host().powerOff());
         pair.whole();
+    }
+
+    @Test
+    void a_rollback_without_room_is_refused_or_waits_and_a_restore_can_be_undone() {
+        try (Pair pair = open(NotesModule.quick(), 4L << 30)) {
+            Node node1 = pair.node1();
+            node1.sh(WRITE + "; head -c 400M /dev/urandom >large").orThrow();
+            point(node1, "enable").orThrow();
+            point(node1, "create good").orThrow();
+            String good = state(node1);
+            node1.sh(DAMAGE + "; truncate -s 0 large").orThrow();
+            String damaged = state(node1);
+
+            String leave = "fallocate -l $(($(df -m --output=avail . | tail -1) - %d))M filler";
+            // No room for the patch, and then none for its result.
+            for (int free : List.of(500, 730)) {
+                node1.sh(leave.formatted(free)).orThrow();
+                assertThat(point(node1, "rollback good --yes").exit()).isOne();
+                assertBothHave(pair, damaged);
+                node1.sh("rm filler").orThrow();
+            }
+
+            Outcome failed =
+                    node1.sh(
+                            """
+                            safekit/safekit point rollback good -m notes --yes &
+                            until [ -e %s/modules/notes/rollback.patch ]; do sleep 0.01; done
+                            kill -STOP %2$d; %3$s; kill -CONT %2$d; wait $!\
+                            """
+                                    .formatted(
+                                            node1.safevar(),
+                                            node1.moduleProcess(),
+                                            leave.formatted(20)));
+            assertThat(failed.exit()).isOne();
+            assertThat(node1.state()).doesNotEndWith(" Ready");
+            node1.sh("rm filler").orThrow();
+            assertBothHave(pair, good);
+
+            point(node1, "restore before-rollback-1 --yes").orThrow();
+            assertBothHave(pair, damaged);
+            point(node1, "rollback before-restore-1 --yes").orThrow();
+            assertBothHave(pair, good);
+        }
     }
 
     @Test
