@@ -4149,7 +4149,7 @@ paths:
                   description: Delete the points without a name before this time, given as for --at
                 since:
                   type: string
-                  description: Delete the points without a name after this time, as after ransomware
+                  description: Delete the later points that have no name or that of an upgrade, as after ransomware
                 expect:
                   type: string
                   description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND

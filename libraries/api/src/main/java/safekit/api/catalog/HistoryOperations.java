@@ -51,7 +51,7 @@ public final class HistoryOperations {
             Parameter.text("since")
                     .asOption("--since", "time")
                     .described(
-                            "delete the points without a name after this time, as after ransomware");
+                            "delete the later points that have no name or that of an upgrade, as after ransomware");
     public static final Parameter<String> PATH =
             Parameter.text("path")
                     .asOption("--path", "path")

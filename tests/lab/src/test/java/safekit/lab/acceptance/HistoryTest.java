@@ -235,7 +235,7 @@ class HistoryTest {
                                 "dd if=/dev/urandom of=replicated/data/large bs=1M count=200 conv=notrunc,fsync")
                         .orThrow();
                 assertThat(++round).isLessThan(15);
-            } while (point(node1, "create round" + round).succeeded());
+            } while (point(node1, "create before-upgrade-" + round).succeeded());
             assertThat(round).as("rounds that the grown store has taken").isGreaterThan(5);
             Await.until(
                     "status warns",
@@ -255,9 +255,6 @@ class HistoryTest {
             assertThat(node1.state()).isEqualTo("PRIM Ready");
             point(node1, "restore good --yes").orThrow();
             assertBothHave(pair, good);
-            for (int each = 1; each < round; each++) {
-                point(node1, "delete round" + each).orThrow();
-            }
             point(node1, "delete --since " + attack).orThrow();
             Await.until(
                     "the history receives again",

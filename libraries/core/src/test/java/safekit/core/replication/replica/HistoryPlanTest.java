@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HistoryPlanTest {
@@ -71,6 +72,17 @@ class HistoryPlanTest {
                         .toList();
         assertThat(PointName.next("before-update", names)).isEqualTo("before-update-11");
         assertThat(PointName.next("before-upgrade", names)).isEqualTo("before-upgrade-1");
+    }
+
+    @Test
+    void only_the_names_of_upgrades_are_limited() {
+        List<PointName> names =
+                IntStream.rangeClosed(1, PointName.MAX_UPGRADES)
+                        .mapToObj(i -> new PointName("before-upgrade-" + i, i, 0))
+                        .toList();
+        assertThat(PointName.exceedsLimit("before-upgrade-51", names)).isTrue();
+        assertThat(PointName.exceedsLimit("before-upgrade-51", names.subList(1, 50))).isFalse();
+        assertThat(PointName.exceedsLimit("before-rollback-1", names)).isFalse();
     }
 
     @Test

@@ -24,9 +24,6 @@ import safekit.replication.ReplicationEngine;
 final class PendingRollback {
     private static final Duration POLL = Duration.ofMillis(20);
 
-    /** The receipt of directories that wait for no patch. */
-    private static final long APPLIED = 1;
-
     private final ModuleHome home;
     private final ReplicationEngine engine;
     private final ReplicatedDirectories served;
@@ -60,7 +57,7 @@ final class PendingRollback {
             awaitPatch();
         }
         if (Files.exists(home.rollbackPatch())
-                && (served.countReceipts(APPLIED) > 0
+                && (served.countReceipts(-patchNumber()) > 0
                         || served.countReceipts(patchNumber()) == 0)) {
             discard(); // It is applied already, or an administrator has started on other data.
         }
@@ -80,7 +77,7 @@ final class PendingRollback {
                                 .formatted(e.getMessage(), home.name()),
                         e);
             }
-            served.writeReceipt(APPLIED);
+            served.writeReceipt(-patchNumber()); // The negated number stands for "applied".
             discard();
             state = state.in(Phase.DONE, "");
         }
@@ -88,7 +85,7 @@ final class PendingRollback {
 
     /** From the rename on, every start of this node leads to the new state. */
     private void awaitPatch() throws IOException {
-        long id = ThreadLocalRandom.current().nextLong(APPLIED + 1, Long.MAX_VALUE);
+        long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
         Path offer = home.rollbackOffer(id);
         engine.history().setServing(true);
         state = new Rollback(Phase.WAITING, id, "");

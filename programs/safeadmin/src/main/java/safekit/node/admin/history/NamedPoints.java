@@ -206,6 +206,7 @@ record NamedPoints(Histories histories, StoreKeeper stores, StatusHandlers statu
                                 Histories.missing(
                                         "from before that time, and one must stay", call));
         store.points().rollBack(last);
+        store.forgetUpgradesAfter(last);
         report(store.deleteUnnamed(points.subList(0, points.indexOf(last))), call);
     }
 

@@ -112,6 +112,13 @@ record NamedStore(PointStore points) {
                                 "choose another name, or first run %s",
                                 "safekit point delete %s -m %s".formatted(name, call.module()));
             }
+            if (PointName.exceedsLimit(name, names)) {
+                throw new CommandFailed(
+                                Code.CONFLICT,
+                                "%d upgrades have named points already"
+                                        .formatted(PointName.MAX_UPGRADES))
+                        .advise("%s shows them", "safekit point list -m " + call.module());
+            }
             long lifetime = Duration.ofDays(call.get(HistoryOperations.DAYS)).toMillis();
             names.addFirst(
                     new PointName(
@@ -153,6 +160,16 @@ record NamedStore(PointStore points) {
     void forget(String name) throws IOException {
         synchronized (monitor()) {
             store(names().stream().filter(each -> !each.name().equals(name)).toList());
+        }
+    }
+
+    /** Ransomware in a whole server could have had its points named. */
+    void forgetUpgradesAfter(RecoveryPoint last) throws IOException {
+        synchronized (monitor()) {
+            var names = new ArrayList<>(names());
+            names.removeIf(each ->
+                    each.number() > last.number() && PointName.isOfUpgrade(each.name()));
+            store(names);
         }
     }
 
