@@ -76,7 +76,7 @@ final class FrameDispatcher implements Connection.Listener {
         }
         switch (frame.type()) {
             case OPERATIONS, CHECKPOINT, RETIRE, ASYNC -> secondary.frame(link, frame);
-            case ACK -> acknowledged(frame.acknowledged(settings.acknowledgeOnReceipt()));
+            case ACK -> acknowledged(frame.acknowledged(settings.acknowledgeOnReceipt()), false);
             case REPLICA -> {
                 var signal = (ReplicaSignal) frame.signal();
                 secondary.runInOrder(link, frame, () -> owner.follow(signal));
@@ -90,13 +90,19 @@ final class FrameDispatcher implements Connection.Listener {
         secondary.caughtUp(link);
     }
 
-    private void acknowledged(long upTo) throws Refused {
+    /**
+     * The secondary begins a sync when it has applied all before it, so the result confirms them.
+     */
+    private void acknowledged(long upTo, boolean synced) throws Refused {
         var newest = new long[] {Long.MAX_VALUE};
         sender.locked(() -> {
             Outstanding outstanding = sender.inFlight().outstanding();
             newest[0] = sender.isReplicating() ? outstanding.newest() : Long.MAX_VALUE;
             if (sender.isReplicating() && upTo <= newest[0]) {
                 sender.confirmed(upTo);
+                if (synced) {
+                    outstanding.remoteSynced(upTo);
+                }
             }
         });
         if (upTo > newest[0]) {
@@ -106,7 +112,7 @@ final class FrameDispatcher implements Connection.Listener {
         }
     }
 
-    private void signal(Signal signal) {
+    private void signal(Signal signal) throws Refused {
         switch (signal) {
             case Signal.CheckpointDone(long number) -> {
                 if (!resync.checkpointed(number)) {
@@ -115,7 +121,7 @@ final class FrameDispatcher implements Connection.Listener {
             }
             case Signal.SyncDone(long sequence, int error) -> {
                 if (error == 0) {
-                    sender.locked(() -> sender.inFlight().outstanding().remoteSynced(sequence));
+                    acknowledged(sequence, true);
                 } else {
                     var failed = new CallFailed("the secondary's disk", error);
                     owner.stall("" + failed.getMessage());

@@ -37,6 +37,7 @@ import safekit.replication.quarantine.QuarantineRequest;
 import safekit.replication.replica.ReplicaFeed;
 import safekit.replication.resync.Resync;
 import safekit.replication.resync.SenderLogs;
+import safekit.replication.secondary.Acknowledger;
 import safekit.replication.secondary.Freeze;
 import safekit.replication.secondary.OverwriteListener;
 import safekit.replication.secondary.Quarantine;
@@ -133,7 +134,7 @@ public final class ReplicationEngine implements AutoCloseable {
                 new Secondary(
                         recordedTree(),
                         failureMessages,
-                        settings.acknowledgeOnReceipt(),
+                        new Acknowledger(settings.acknowledgeOnReceipt(), settings::answersEarly),
                         diskExecutor,
                         report,
                         this::cannotApply,

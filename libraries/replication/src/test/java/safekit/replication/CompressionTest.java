@@ -39,6 +39,23 @@ class CompressionTest {
     }
 
     @Test
+    void zeros_are_never_sent() throws IOException {
+        try (var pair = new Pair(Host.Options.RECEIPT)) {
+            byte[] data = new byte[8 << 20];
+            for (int at = 0; at < data.length; at += 100_000) {
+                data[at] = 1;
+            }
+            pair.alone();
+            Files.write(pair.primary.directory.resolve("copied"), data);
+            pair.copy(GenerationComparison.Copy.EVERYTHING);
+            Files.write(pair.primary.directory.resolve("written"), data);
+            pair.quiesce();
+            Trees.equal(pair, "zeros");
+            assertThat(pair.primary.replication.figures().out()).isLessThan(data.length / 4);
+        }
+    }
+
+    @Test
     void a_peer_that_does_not_offer_compression_gets_plain_frames() throws IOException {
         assertThat(replicate(0)).isGreaterThan(0.99);
         assertThat(replicate(1)).isGreaterThan(0.99);

@@ -65,6 +65,11 @@ public final class LostWrites {
         }
     }
 
+    /** Keeps the error of a sync that the application has not asked for. */
+    public void failed(InodeId file) {
+        unreported.add(file);
+    }
+
     public void closed(int descriptor) {
         consumed.remove(descriptor);
     }

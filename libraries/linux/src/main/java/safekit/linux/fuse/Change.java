@@ -41,10 +41,17 @@ public final class Change {
          */
         RENAME,
         /**
-         * Calls fsync ({@code flags} 0) or fdatasync ({@code flags} 1) for the file {@code inode}.
+         * Calls fsync for the file {@code inode}. {@code flags} is 0, {@link #DATA_ONLY} or {@link
+         * #COVERED}.
          */
         SYNC
     }
+
+    /** An fdatasync. */
+    public static final int DATA_ONLY = 1;
+
+    /** An fdatasync that needs no disk, because an earlier SYNC has followed the last change. */
+    public static final int COVERED = 2;
 
     /** Bits of {@code mask} for {@link Kind#ATTRIBUTES}. */
     public static final int MODE = 1;

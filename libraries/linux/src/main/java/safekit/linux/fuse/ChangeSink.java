@@ -13,7 +13,8 @@ package safekit.linux.fuse;
  *
  * <p>A request may make two changes, as a write that first clears set-user-ID: each comes here in
  * its order, and the reply of the first sends nothing. A synchronous write to an uncached file is
- * followed by a SYNC, and is answered when both replies are sent.
+ * followed by a SYNC, and is answered when both replies are sent. Any other write may be followed
+ * by a SYNC that anticipates the application's, which then comes as {@link Change#COVERED}.
  */
 public interface ChangeSink {
     /**

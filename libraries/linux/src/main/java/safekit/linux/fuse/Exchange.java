@@ -83,6 +83,9 @@ final class Exchange {
      * request. After 0 the caller must end the change with a commit.
      */
     int before() {
+        if (change.kind != Change.Kind.SYNC) {
+            served.syncs.changing(change.inode);
+        }
         int refused = served.sink.before(change);
         changing = refused == 0;
         credentials.serve(request.uid());

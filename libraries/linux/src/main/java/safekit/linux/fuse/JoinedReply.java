@@ -1,8 +1,8 @@
 package safekit.linux.fuse;
 
 /**
- * The reply to a write that includes a sync. The sink releases it once for each of the two changes,
- * in any order, and it is sent at the second time. Thread-safe.
+ * A reply that waits for two things, such as a write and its sync. It is released once for each, in
+ * any order, and sent at the second time. An errno of 0 is no failure. Thread-safe.
  */
 final class JoinedReply implements Reply {
     private final Reply reply;

@@ -5,6 +5,7 @@ import safekit.linux.file.DirectReads;
 import safekit.linux.file.InodeId;
 import safekit.linux.file.LostWrites;
 import safekit.linux.file.LowerTree;
+import safekit.linux.file.SyncPredictor;
 import safekit.linux.file.WrittenPages;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
@@ -43,6 +44,7 @@ final class MountState {
     final Appends appends = new Appends();
     final ReplyPool replies = new ReplyPool();
     final LostWrites lostWrites = new LostWrites();
+    final SyncPredictor syncs = new SyncPredictor();
     final CloseErrors closeErrors = new CloseErrors();
     final WrittenPages writtenPages;
     final DirectReads directReads;

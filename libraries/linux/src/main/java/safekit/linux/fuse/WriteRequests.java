@@ -1,9 +1,12 @@
 package safekit.linux.fuse;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import safekit.linux.file.InodeId;
 import safekit.linux.file.LowerFile;
+import safekit.linux.file.Zeros;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 import safekit.linux.sys.Memory;
@@ -38,6 +41,22 @@ final class WriteRequests {
         }
     }
 
+    /**
+     * @param descriptor its own, because the application may close the file meanwhile, and must
+     *     still get each error from its own
+     */
+    private record EarlySync(int descriptor, CompletableFuture<Integer> errno) implements Reply {
+        @Override
+        public void send() {
+            errno.complete(0);
+        }
+
+        @Override
+        public void fail(int failure) {
+            errno.complete(failure);
+        }
+    }
+
     WriteRequests(MountState served, FileRequests files) {
         this.served = served;
         this.files = files;
@@ -53,7 +72,7 @@ final class WriteRequests {
         int size = x.request.intAt(16);
         boolean direct = (x.request.intAt(32) & OpenFlags.DIRECT) != 0;
         InodeId file = served.file(x.request.node());
-        int result = write(x, descriptor, size);
+        int result = write(x, file, descriptor, size);
         if (result == Exchange.ANSWERED && served.ownsCache()) {
             served.writtenPages.written(file, x.request.longAt(8), size);
         }
@@ -63,22 +82,22 @@ final class WriteRequests {
         return result;
     }
 
-    private int write(Exchange x, int descriptor, int size) {
+    private int write(Exchange x, InodeId file, int descriptor, int size) {
         int flags = x.request.intAt(20);
         int syncFlags = x.request.intAt(32) & OpenFlags.SYNC;
         long data = x.request.at(WRITE_HEADER, size);
-        long inode = served.inode(x.request.node());
-        long generation = served.generation(x.request.node());
+        long inode = file.inode();
         JoinedReply joined;
+        EarlySync early;
         ReentrantLock lock = served.locks.file(inode);
         lock.lock();
         try {
             int refused =
                     (flags & WRITE_KILLS_PRIVILEGES) == 0
                             ? 0
-                            : files.clearPrivileges(x, new InodeId(inode, generation), descriptor);
+                            : files.clearPrivileges(x, file, descriptor);
             if (refused == 0) {
-                x.beginData(Change.Kind.WRITE, inode, generation);
+                x.beginData(Change.Kind.WRITE, inode, file.generation());
                 x.change.offset = x.request.longAt(8);
                 x.change.length = size;
                 x.change.data = x.writtenBytes(data, size);
@@ -94,23 +113,77 @@ final class WriteRequests {
             served.appends.written(x.request.node(), x.change.offset + count);
             // After a short write the application learns how much, and the sink that it failed.
             int errno = count < 0 ? (int) -count : count < size ? Errno.ENOSPC : 0;
+            Reply reply = x.prepare(count < 0 ? (int) count : WRITE_ANSWER);
             if (isWriteback(flags)) {
                 if (errno != 0) {
                     writebackFailed(inode, errno);
                 }
-                Reply reply = x.prepare(count < 0 ? (int) count : WRITE_ANSWER);
-                return x.commit(errno, new WritebackReply(reply, this, inode));
+                reply = new WritebackReply(reply, this, inode);
             }
             // The kernel follows an O_DSYNC write with an fsync, unless the file is uncached.
-            if (count < 0 || syncFlags == 0 || !served.cacheModes.uncached(inode)) {
-                return x.commit(errno, count < 0 ? (int) count : WRITE_ANSWER);
+            boolean syncs =
+                    !isWriteback(flags)
+                            && count >= 0
+                            && syncFlags != 0
+                            && served.cacheModes.uncached(inode);
+            early = syncs || errno != 0 ? null : predictSync(file);
+            if (!syncs && early == null) {
+                return x.commit(errno, reply);
             }
-            joined = new JoinedReply(x.prepare(WRITE_ANSWER));
+            joined = new JoinedReply(reply);
             x.commit(errno, joined);
         } finally {
             lock.unlock();
         }
-        return syncWritten(x, descriptor, syncFlags == OpenFlags.DATA_SYNC, joined);
+        return early != null
+                ? syncEarly(x, file, early, joined)
+                : syncWritten(x, descriptor, syncFlags == OpenFlags.DATA_SYNC, joined);
+    }
+
+    /** Null unless a sync should begin now. The caller holds the file's lock. */
+    private @Nullable EarlySync predictSync(InodeId file) {
+        if (!served.syncs.written(file)
+                || !served.ownsCache()
+                || !served.sink.replicates(file.inode(), file.generation())) {
+            return null;
+        }
+        int descriptor = served.tree.open(file, OpenFlags.READ_ONLY | OpenFlags.CLOSE_ON_EXEC);
+        return descriptor < 0 ? null : new EarlySync(descriptor, served.syncs.begin(file));
+    }
+
+    /**
+     * The write is answered once the sink has begun, because the application takes the CPU then.
+     */
+    private int syncEarly(Exchange x, InodeId file, EarlySync early, Reply ofWrite) {
+        int refused = beginSync(x, file.inode(), file.generation(), Change.DATA_ONLY);
+        ofWrite.send();
+        int errno = refused == 0 ? -Files.syncData(early.descriptor) : 0;
+        if (errno != 0) {
+            served.lostWrites.failed(file);
+        }
+        if (refused != 0 || errno != 0) {
+            early.fail(Math.max(refused, errno));
+        }
+        if (refused == 0) {
+            x.commit(errno, early);
+        }
+        Files.close(early.descriptor);
+        return Exchange.ANSWERED;
+    }
+
+    /** The sink still gets the call, because other files may have changed since the early sync. */
+    private int awaitEarlySync(
+            Exchange x, InodeId file, int descriptor, CompletableFuture<Integer> early) {
+        int refused = beginSync(x, file.inode(), file.generation(), Change.COVERED);
+        if (refused != 0) {
+            return -refused;
+        }
+        boolean _ = served.lostWrites.check(file, descriptor);
+        int result = served.lostWrites.synced(file, descriptor, 0);
+        var reply = new JoinedReply(x.prepare(result));
+        x.commit(-result, reply);
+        var _ = early.thenAccept(reply::fail);
+        return Exchange.ANSWERED;
     }
 
     /** Whether the kernel writes back what a program has long been told is written. */
@@ -127,10 +200,13 @@ final class WriteRequests {
     }
 
     /** Writes, and puts the count into the answer. Returns the count or a negated errno. */
-    private static long writeBelow(Exchange x, int descriptor, long data) {
+    private long writeBelow(Exchange x, int descriptor, long data) {
         long size = x.change.length;
         x.beginAllocation(size);
-        long count = LowerFile.write(descriptor, data, size, x.change.offset);
+        boolean reserved =
+                isWriteback(x.request.intAt(20))
+                        && Zeros.reserve(descriptor, x.change.data, x.change.offset, x.status);
+        long count = reserved ? size : LowerFile.write(descriptor, data, size, x.change.offset);
         x.endAllocation();
         x.change.written = Math.max(count, 0);
         // Nobody asks for the times here: since Linux 6.13 a time that was looked at makes the next
@@ -147,7 +223,7 @@ final class WriteRequests {
     }
 
     private int syncWritten(Exchange x, int descriptor, boolean dataOnly, JoinedReply reply) {
-        int refused = beginSync(x, x.change.inode, x.change.generation, dataOnly);
+        int refused = beginSync(x, x.change.inode, x.change.generation, flags(dataOnly));
         if (refused != 0) {
             reply.fail(refused);
             return Exchange.ANSWERED;
@@ -163,9 +239,13 @@ final class WriteRequests {
         boolean dataOnly =
                 (x.request.intAt(8) & DATA_ONLY) != 0
                         || (x.request.opcode() == FuseOpcode.FSYNC && served.options.image());
-        long node = x.request.node();
-        served.closeErrors.synced(served.inode(node), descriptor);
-        int refused = beginSync(x, served.inode(node), served.generation(node), dataOnly);
+        InodeId file = served.file(x.request.node());
+        served.closeErrors.synced(file.inode(), descriptor);
+        CompletableFuture<Integer> early = served.syncs.syncing(file, dataOnly);
+        if (early != null) {
+            return awaitEarlySync(x, file, descriptor, early);
+        }
+        int refused = beginSync(x, file.inode(), file.generation(), flags(dataOnly));
         return refused == 0 ? x.commit(syncBelow(x, descriptor, dataOnly)) : -refused;
     }
 
@@ -175,16 +255,20 @@ final class WriteRequests {
             return descriptor;
         }
         InodeId root = served.tree.root();
-        int refused = beginSync(x, root.inode(), root.generation(), false);
+        int refused = beginSync(x, root.inode(), root.generation(), 0);
         return refused == 0 ? x.commit(Files.syncFileSystem(descriptor)) : -refused;
     }
 
-    private int beginSync(Exchange x, long inode, long generation, boolean dataOnly) {
+    private static int flags(boolean dataOnly) {
+        return dataOnly ? Change.DATA_ONLY : 0;
+    }
+
+    private int beginSync(Exchange x, long inode, long generation, int flags) {
         if (served.lostWrite != 0) {
             return served.lostWrite;
         }
         x.beginData(Change.Kind.SYNC, inode, generation);
-        x.change.flags = dataOnly ? DATA_ONLY : 0;
+        x.change.flags = flags;
         return x.before();
     }
 

@@ -100,6 +100,23 @@ class SinkTest {
     }
 
     @Test
+    void the_failure_of_an_early_sync_reaches_the_application() throws Exception {
+        var recorder = new Recorder();
+        try (var served = ServedDirectory.with(recorder);
+                var log = new RandomAccessFile(served.mounted.resolve("log").toFile(), "rw")) {
+            for (int i = 0; i < 20; i++) {
+                log.write(i);
+                log.getChannel().force(false);
+            }
+            recorder.refusal = change -> change.flags == Change.DATA_ONLY ? Errno.EIO : 0;
+            log.write(20);
+            recorder.refusal = _ -> 0;
+            assertThatThrownBy(() -> log.getChannel().force(false)).isInstanceOf(IOException.class);
+            log.getChannel().force(false);
+        }
+    }
+
+    @Test
     void no_write_is_greater_than_it_may_be() throws IOException {
         var recorder = new Recorder();
         var options = FuseOptions.WRITE_THROUGH.maximumWrite(8192);

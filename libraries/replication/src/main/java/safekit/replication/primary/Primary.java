@@ -312,14 +312,18 @@ public final class Primary {
         Outstanding outstanding = sender.inFlight().outstanding();
         pending.barrier = outstanding.passed(outstanding.barrier()) ? 0 : outstanding.barrier();
         pending.begun = sender.now();
+        if (change.flags == Change.COVERED) {
+            return;
+        }
+        boolean dataOnly = change.flags == Change.DATA_ONLY;
         if (settings.acknowledgeOnReceipt()) {
-            orderedSyncs.begin(pending.file, change.flags == 1);
+            orderedSyncs.begin(pending.file, dataOnly);
         } else if (sender.isReplicating()) {
             boolean known = sender.known.has(pending.file);
             pending.sequence = sender.beginSync(known);
             Operation operation =
                     known
-                            ? new Operation.Sync(pending.file, change.flags == 1, false)
+                            ? new Operation.Sync(pending.file, dataOnly, false)
                             : new Operation.Forget(pending.file);
             sender.enqueueChange(pending.sequence, Encoding.of(operation));
         }

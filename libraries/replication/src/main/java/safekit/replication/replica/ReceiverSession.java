@@ -21,6 +21,7 @@ import safekit.linux.concurrent.PeriodicTask;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.replication.log.ExtentFiles;
+import safekit.replication.secondary.Acknowledger;
 import safekit.replication.secondary.OverwriteListener;
 import safekit.replication.secondary.Quarantine;
 import safekit.replication.secondary.Secondary;
@@ -97,7 +98,7 @@ final class ReceiverSession implements Link.Listener {
                                     new SmallAttributes(tree, destination, messages),
                                     (file, flags) -> report.warn(messages.locked(file, flags))),
                             messages,
-                            true,
+                            new Acknowledger(true, () -> true),
                             disk,
                             report,
                             why -> {

@@ -18,13 +18,17 @@ import safekit.replication.resync.BandwidthLimit;
  * sends at the permitted rate. A write that does not fit fails. Thread-safe.
  */
 final class SendBuffer implements ByteChannel {
-    private static final int CHUNK_BYTES = 64 << 10;
+    private static final int CHUNK_BYTES = 512 << 10;
+
+    /** Small chunks keep a limited rate even. */
+    private static final int LIMITED_CHUNK_BYTES = 64 << 10;
 
     /** A shorter backlog says little about the link. */
     private static final long MIN_SAMPLE_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final ByteChannel socket;
     private final BandwidthLimit limit;
+    private final int chunkBytes;
     private final Arena arena = Arena.ofShared();
     private final MemorySegment ring;
 
@@ -42,6 +46,7 @@ final class SendBuffer implements ByteChannel {
     SendBuffer(ByteChannel socket, long capacity, long bytesPerSecond) {
         this.socket = socket;
         limit = new BandwidthLimit(bytesPerSecond, System::nanoTime);
+        chunkBytes = bytesPerSecond == 0 ? CHUNK_BYTES : LIMITED_CHUNK_BYTES;
         ring = LazyMemory.allocate(arena, capacity);
         Threads.start("replica sends", this::send);
     }
@@ -74,9 +79,8 @@ final class SendBuffer implements ByteChannel {
     }
 
     private void send() throws InterruptedException {
-        ByteBuffer chunk = arena.allocate(CHUNK_BYTES).asByteBuffer();
         try {
-            while (take(chunk)) {
+            for (ByteBuffer chunk = next(0); chunk != null; chunk = next(chunk.capacity())) {
                 TimeUnit.NANOSECONDS.sleep(limit.reserve(chunk.remaining()));
                 while (chunk.hasRemaining()) {
                     socket.write(chunk);
@@ -88,19 +92,16 @@ final class SendBuffer implements ByteChannel {
         arena.close();
     }
 
-    private synchronized boolean take(ByteBuffer chunk) throws InterruptedException {
+    /** Frees the bytes that were sent, and waits for more of the ring; null after a failure. */
+    private synchronized @Nullable ByteBuffer next(int sent) throws InterruptedException {
+        taken += sent;
         while (failure == null && written == taken) {
             wait();
         }
-        int length = contiguous(taken, Math.min(CHUNK_BYTES, written - taken));
-        MemorySegment.copy(
-                ring,
-                taken % ring.byteSize(),
-                MemorySegment.ofBuffer(chunk.clear().limit(length)),
-                0,
-                length);
-        taken += length;
-        return failure == null;
+        int length = contiguous(taken, Math.min(chunkBytes, written - taken));
+        return failure == null
+                ? ring.asSlice(taken % ring.byteSize(), length).asByteBuffer()
+                : null;
     }
 
     private synchronized void fail(IOException cause) {

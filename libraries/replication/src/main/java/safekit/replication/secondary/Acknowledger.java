@@ -1,5 +1,6 @@
 package safekit.replication.secondary;
 
+import java.util.function.BooleanSupplier;
 import safekit.core.replication.Receiver;
 import safekit.replication.stream.Link;
 
@@ -8,11 +9,12 @@ import safekit.replication.stream.Link;
  * async="second"}), or only what it has applied. Guarded by the lock of the secondary, but any
  * thread may call {@link #onReceipt}.
  */
-final class Acknowledger {
+public final class Acknowledger {
     /** While more waits to be applied, this many operations are confirmed together. */
     private static final int BATCH_SIZE = 16;
 
     private final boolean receiptAllowed;
+    private final BooleanSupplier answersEarly;
     private volatile boolean onReceipt;
     private long confirmed;
 
@@ -21,8 +23,10 @@ final class Acknowledger {
      *
      * @param receiptAllowed whether acknowledging on receipt is allowed: this node's generation
      *     record must state that a crash loses operations that were only received
+     * @param answersEarly whether writes on the primary usually wait for no acknowledgement
      */
-    Acknowledger(boolean receiptAllowed) {
+    public Acknowledger(boolean receiptAllowed, BooleanSupplier answersEarly) {
+        this.answersEarly = answersEarly;
         this.receiptAllowed = receiptAllowed;
         onReceipt = receiptAllowed;
     }
@@ -59,10 +63,19 @@ final class Acknowledger {
         return receiver.applied() - confirmed >= BATCH_SIZE;
     }
 
-    /** Puts a confirmation into the stream. The caller then calls {@link Link#flush}. */
+    /** Puts a confirmation into the stream. The caller then sends it. */
     void acknowledge(Link link, long session, Receiver receiver) {
         confirmed = receiver.confirmed(onReceipt);
         long received = receiptAllowed ? receiver.received() : receiver.applied();
         link.outbox().acknowledge(session, received, receiver.applied());
+    }
+
+    /** Sends it now, or with the result of a sync, which spares the primary a wake-up. */
+    void send(Link link, boolean resultFollows) {
+        if (resultFollows && answersEarly.getAsBoolean()) {
+            link.flushLater();
+        } else {
+            link.flush();
+        }
     }
 }

@@ -39,6 +39,7 @@ final class OperationRunner {
     private final EarlyWriteback writeback;
     private final List<CompletableFuture<Optional<IOException>>> orderedSyncs = new ArrayList<>();
     private boolean skipsOrderedSyncs;
+    private boolean answersLast;
 
     /**
      * @param diskExecutor where the disk is synced
@@ -72,6 +73,7 @@ final class OperationRunner {
     void run(Applier applier, Peer peer, OperationCursor cursor, ByteBuffer in, long sequence)
             throws IOException, Refused {
         int at = cursor.at();
+        answersLast = false;
         if (cursor.opcode() != Opcode.SYNC || orderedSyncs.size() == MAX_PARALLEL_SYNCS) {
             awaitOrderedSyncs();
         }
@@ -92,6 +94,11 @@ final class OperationRunner {
         }
     }
 
+    /** Whether the last operation was a sync whose result the primary will get. */
+    boolean answersLastOperation() {
+        return answersLast;
+    }
+
     private void startWriteback(FileId file) {
         try {
             tree.startWriteback(file, 0, 0);
@@ -107,6 +114,7 @@ final class OperationRunner {
             if (ordered) {
                 beginOrderedSync(own, dataOnly);
             } else {
+                answersLast = true;
                 runAsync(() ->
                         peer.answer(
                                 new Signal.SyncDone(

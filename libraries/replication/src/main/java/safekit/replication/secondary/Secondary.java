@@ -84,7 +84,6 @@ public final class Secondary {
      * Starts the thread that applies operations to this tree.
      *
      * @param failureMessages says why something failed
-     * @param onReceipt {@code async="second"} when the process began
      * @param diskExecutor where the disk is synced
      * @param report called when a resync is applied, and for each file that it copies
      * @param failure called once when something cannot be applied
@@ -94,7 +93,7 @@ public final class Secondary {
     public Secondary(
             TreeAccess tree,
             FailureMessages failureMessages,
-            boolean onReceipt,
+            Acknowledger acknowledger,
             Executor diskExecutor,
             Report report,
             Consumer<String> failure,
@@ -102,7 +101,7 @@ public final class Secondary {
             VerificationResults verification) {
         this.tree = tree;
         this.failureMessages = failureMessages;
-        this.acknowledger = new Acknowledger(onReceipt);
+        this.acknowledger = acknowledger;
         this.runner = new OperationRunner(tree, diskExecutor, () -> closed);
         this.report = report;
         this.failure = failure;
@@ -442,6 +441,7 @@ public final class Secondary {
             item.session().applier().closeWrittenFiles();
             return;
         }
+        boolean endsWithSync = false;
         if (item.action() != null) {
             item.session().applier().closeWrittenFiles();
             item.action().run();
@@ -449,11 +449,12 @@ public final class Secondary {
             checkpointReached(item);
         } else {
             apply(item, Objects.requireNonNull(item.slab()).bytes());
+            endsWithSync = runner.answersLastOperation();
             link.flush();
         }
         // Also after a checkpoint, because the acknowledgement before it was deferred.
         if (!acknowledger.onReceipt() && acknowledgeApplied(item, link)) {
-            link.flush();
+            acknowledger.send(link, endsWithSync);
         }
     }
 

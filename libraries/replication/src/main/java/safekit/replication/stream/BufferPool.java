@@ -25,10 +25,13 @@ public final class BufferPool {
 
     /** Returns an empty buffer with at least this capacity. */
     public synchronized ByteBuffer acquire(int capacity) {
-        ByteBuffer last = free.peekLast();
-        if (last != null && last.capacity() >= capacity) {
-            pooledBytes -= last.capacity();
-            return free.removeLast().clear();
+        for (int left = free.size(); left > 0; left--) {
+            ByteBuffer last = free.removeLast();
+            if (last.capacity() >= capacity) {
+                pooledBytes -= last.capacity();
+                return last.clear();
+            }
+            free.addFirst(last);
         }
         int bytes = Math.max(DEFAULT_BYTES, Math.ceilDiv(capacity, DEFAULT_BYTES) * DEFAULT_BYTES);
         return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
@@ -41,11 +44,10 @@ public final class BufferPool {
         }
     }
 
-    /** Returns a buffer to the pool. It must no longer be in use. */
+    /** Returns a buffer that is no longer in use. It may push out those that were too small. */
     public synchronized void release(ByteBuffer buffer) {
-        if (pooledBytes + buffer.capacity() <= maxBytes) {
-            pooledBytes += buffer.capacity();
-            free.addLast(buffer);
-        }
+        pooledBytes += buffer.capacity();
+        free.addLast(buffer);
+        trim(maxBytes);
     }
 }

@@ -217,6 +217,7 @@ public final class Handshake {
                 lane,
                 Hello.REPLICA
                         | Hello.ORDERED_SYNCS
+                        | Hello.ZEROS
                         | (settings.compression() ? Hello.COMPRESSION : 0));
     }
 

@@ -12,6 +12,7 @@ import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.wire.FrameReader;
 import safekit.core.protocol.wire.FrameType;
 import safekit.core.protocol.wire.FrameWriter;
+import safekit.core.protocol.wire.Hello;
 import safekit.linux.concurrent.Threads;
 import safekit.linux.sys.ResourceLimits;
 
@@ -52,6 +53,9 @@ public final class Link {
     /** {@link #flushLater} batches up to this many bytes, for at most {@link #batchNanos}. */
     private static final int BATCH_BYTES = 256 << 10;
 
+    /** While others flush, a batch waits this long for them, so that the thread rarely wakes. */
+    private static final long PIGGYBACK_NANOS = 16_000_000;
+
     private static final int DIRECT_TURNS = 2;
     private static final int IO_BUFFER_BYTES = BufferPool.DEFAULT_BYTES;
 
@@ -64,8 +68,7 @@ public final class Link {
     private final FrameReader frames;
     private final FrameWriter writer;
     private final Outbox outbox;
-    private final Compression compression = new Compression();
-    private final boolean compresses;
+    private final Compression compression;
     private final long peerAbilities;
     private ByteBuffer in;
     private int smallReads;
@@ -84,6 +87,7 @@ public final class Link {
     private final Thread writerThread;
     private volatile boolean flushRequested;
     private volatile boolean batching;
+    private volatile boolean flushedDirectly;
     private volatile boolean finishing;
     private volatile String why = "closed";
     private volatile long writingSince;
@@ -101,8 +105,9 @@ public final class Link {
         this.traffic = traffic;
         this.frames = handshake.frames();
         this.writer = handshake.writer();
-        this.compresses = handshake.compresses();
         this.peerAbilities = handshake.peerAbilities();
+        this.compression =
+                new Compression(handshake.compresses(), (peerAbilities & Hello.ZEROS) != 0);
         this.outbox = new Outbox(writer, packet);
         this.in = allocate(BufferPool.DEFAULT_BYTES);
         this.readerThread = Threads.unstarted(name + " reads", this::read);
@@ -300,6 +305,7 @@ public final class Link {
                 wake();
                 return;
             }
+            flushedDirectly = true;
             if (!writeSome()) {
                 return;
             }
@@ -325,13 +331,19 @@ public final class Link {
         while (!flushRequested && !batching && !closed.get()) {
             LockSupport.park(this);
         }
-        long deadline = System.nanoTime() + batchNanos;
-        for (long left = batchNanos;
-                left > 0 && !flushRequested;
-                left = deadline - System.nanoTime()) {
-            LockSupport.parkNanos(this, left);
+        awaitRequest(batchNanos);
+        while (flushedDirectly && !flushRequested) {
+            awaitRequest(PIGGYBACK_NANOS);
         }
         batching = false;
+    }
+
+    private void awaitRequest(long nanos) {
+        flushedDirectly = false;
+        long deadline = System.nanoTime() + nanos;
+        for (long left = nanos; left > 0 && !flushRequested; left = deadline - System.nanoTime()) {
+            LockSupport.parkNanos(this, left);
+        }
     }
 
     /**
@@ -353,9 +365,7 @@ public final class Link {
         try {
             ByteBuffer batch = outbox.take();
             if (batch != null) {
-                if (compresses) {
-                    writer.compress(batch, compression);
-                }
+                writer.compress(batch, compression);
                 guard(batch);
                 write(batch);
                 writable = outbox.sent(batch);

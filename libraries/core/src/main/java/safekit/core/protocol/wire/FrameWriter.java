@@ -117,7 +117,9 @@ public final class FrameWriter {
                 frames.putInt(frame, packed + overhead - 4);
                 frames.put(frame + TYPE_OFFSET, (byte) FrameType.COMPRESSED.code());
             }
-            frames.put(end, frames, frame, HEADER + packed);
+            if (end < frame) {
+                frames.put(end, frames, frame, HEADER + packed);
+            }
             end += packed + overhead;
             frame += content + overhead;
         }

@@ -43,6 +43,9 @@ public record Hello(
     /** The ability to complete a sync before the changes that follow it. */
     public static final long ORDERED_SYNCS = 4;
 
+    /** The ability to receive compressed frames without wanting compression. */
+    public static final long ZEROS = 8;
+
     /** The length of a public key in bytes. */
     public static final int SHARE = 32;
 
