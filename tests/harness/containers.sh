@@ -12,6 +12,7 @@ net=safekit-try-$$
 work=$PWD/target/hosts/$$ # The files of this trial.
 image=${TRIAL_ROOT:-$PWD/target/hosts/root}
 declare -A image_of=() # Another root file system than $image for some hosts.
+declare -A cpu_of=() # The only processor of some hosts.
 declare -A machine=() # The nspawn process of each host.
 background=           # A process of the trial that must not outlive it.
 server=               # Another one, which serves the hosts.
@@ -59,6 +60,7 @@ power_on() { # host
             mkdir "$group"
             echo $BASHPID >"$group/cgroup.procs"
         done
+        if [ -n "${cpu_of[$1]:-}" ]; then taskset -pc "${cpu_of[$1]}" $BASHPID; fi
         # shellcheck disable=SC2086 # one word for each option
         SYSTEMD_SECCOMP=0 SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 SYSTEMD_NSPAWN_API_VFS_WRITABLE=${writable:-yes} \
             exec nsenter --net="/run/netns/$net" systemd-nspawn --register=no --keep-unit \
@@ -91,7 +93,7 @@ await_off() { # host, optional timeout. A container also ends when it reboots.
     await eval "! ip -n $net link show vb-$(machine_name "$1")"
 }
 on() { # host, command
-    nsenter -t "$(init_of "$1")" -a env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8 "${@:2}"
+    ${cpu_of[$1]:+taskset -c "${cpu_of[$1]}"} nsenter -t "$(init_of "$1")" -a env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8 "${@:2}"
 }
 
 # The applications are installed and enabled. The packages stay in apt's cache, for reinstalling.

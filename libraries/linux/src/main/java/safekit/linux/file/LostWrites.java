@@ -25,6 +25,9 @@ public final class LostWrites {
     /** The files whose error no sync has reported. */
     private final Set<InodeId> unreported = ConcurrentHashMap.newKeySet();
 
+    /** The inodes whose error an early sync has consumed, until they are synced or closed. */
+    private final Set<Long> failedEarly = ConcurrentHashMap.newKeySet();
+
     /** Makes taking and recording an error one step for each file. Some files share a lock. */
     private final List<Object> locks = Stream.generate(Object::new).limit(STRIPES).toList();
 
@@ -53,7 +56,8 @@ public final class LostWrites {
      * sync, or has closed the file, so that it can recover as it would on any disk.
      */
     public boolean affects(InodeId file) {
-        return !consumed.isEmpty() && consumed.containsValue(file);
+        return (!consumed.isEmpty() && consumed.containsValue(file))
+                || (!failedEarly.isEmpty() && failedEarly.contains(file.inode()));
     }
 
     /** Returns the result of a sync, or the error that a check has taken from it. */
@@ -61,16 +65,21 @@ public final class LostWrites {
         synchronized (lock(file)) {
             boolean ofDescriptor = consumed.remove(descriptor) != null;
             boolean ofFile = unreported.remove(file);
+            failedEarly.remove(file.inode());
             return result == 0 && (ofDescriptor || ofFile) ? -Errno.EIO : result;
         }
     }
 
     /** Keeps the error of a sync that the application has not asked for. */
     public void failed(InodeId file) {
-        unreported.add(file);
+        synchronized (lock(file)) {
+            unreported.add(file);
+            failedEarly.add(file.inode());
+        }
     }
 
-    public void closed(int descriptor) {
+    public void closed(long inode, int descriptor) {
+        failedEarly.remove(inode);
         consumed.remove(descriptor);
     }
 }

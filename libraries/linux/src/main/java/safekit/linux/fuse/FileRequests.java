@@ -121,7 +121,7 @@ record FileRequests(MountState served) {
         }
         served.cacheModes.closed(inode);
         served.closeErrors.closed(inode, descriptor);
-        served.lostWrites.closed(descriptor);
+        served.lostWrites.closed(inode, descriptor);
         served.directReads.closed(descriptor);
         served.backings.close(descriptor);
         served.openFiles.close(descriptor);

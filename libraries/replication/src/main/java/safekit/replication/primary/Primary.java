@@ -5,9 +5,11 @@ import static safekit.linux.sys.Errno.EROFS;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.core.replication.FileId;
 import safekit.core.replication.LogRecord;
@@ -27,12 +29,17 @@ import safekit.replication.tree.TreeAccess;
  * docs/design/write-path.md follows a write through it.
  */
 public final class Primary {
+    private static final int MAX_SYNCED_FILES = 1024;
+
     private final TreeAccess tree;
     private final Sender sender;
     private final IntentLog log;
     private final ChangeRecords changeRecords;
     private final ChangeTranslator translator;
     private final OrderedSyncs orderedSyncs;
+
+    /** Only their early syncs count, because {@code async} may have changed. Under the lock. */
+    private final Set<FileId> syncedOnBothDisks = new HashSet<>();
 
     private final ReplicationSettings settings;
 
@@ -312,13 +319,19 @@ public final class Primary {
         Outstanding outstanding = sender.inFlight().outstanding();
         pending.barrier = outstanding.passed(outstanding.barrier()) ? 0 : outstanding.barrier();
         pending.begun = sender.now();
-        if (change.flags == Change.COVERED) {
-            return;
-        }
-        boolean dataOnly = change.flags == Change.DATA_ONLY;
+        boolean covered = change.flags == Change.COVERED;
+        boolean dataOnly = change.flags != 0;
         if (settings.acknowledgeOnReceipt()) {
-            orderedSyncs.begin(pending.file, dataOnly);
-        } else if (sender.isReplicating()) {
+            syncedOnBothDisks.clear();
+            if (!covered) {
+                orderedSyncs.begin(pending.file, dataOnly);
+            }
+        } else if (sender.isReplicating()
+                && !(covered && syncedOnBothDisks.contains(pending.file))) {
+            if (syncedOnBothDisks.size() == MAX_SYNCED_FILES) {
+                syncedOnBothDisks.clear();
+            }
+            syncedOnBothDisks.add(pending.file);
             boolean known = sender.known.has(pending.file);
             pending.sequence = sender.beginSync(known);
             Operation operation =

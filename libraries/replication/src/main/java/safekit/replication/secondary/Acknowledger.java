@@ -1,6 +1,7 @@
 package safekit.replication.secondary;
 
 import java.util.function.BooleanSupplier;
+import safekit.core.protocol.wire.Hello;
 import safekit.core.replication.Receiver;
 import safekit.replication.stream.Link;
 
@@ -72,7 +73,9 @@ public final class Acknowledger {
 
     /** Sends it now, or with the result of a sync, which spares the primary a wake-up. */
     void send(Link link, boolean resultFollows) {
-        if (resultFollows && answersEarly.getAsBoolean()) {
+        if (resultFollows
+                && answersEarly.getAsBoolean()
+                && link.peerSupports(Hello.SYNC_CONFIRMS)) {
             link.flushLater();
         } else {
             link.flush();

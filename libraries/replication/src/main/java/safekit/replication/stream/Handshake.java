@@ -218,6 +218,7 @@ public final class Handshake {
                 Hello.REPLICA
                         | Hello.ORDERED_SYNCS
                         | Hello.ZEROS
+                        | Hello.SYNC_CONFIRMS
                         | (settings.compression() ? Hello.COMPRESSION : 0));
     }
 

@@ -53,8 +53,8 @@ public final class Link {
     /** {@link #flushLater} batches up to this many bytes, for at most {@link #batchNanos}. */
     private static final int BATCH_BYTES = 256 << 10;
 
-    /** While others flush, a batch waits this long for them, so that the thread rarely wakes. */
-    private static final long PIGGYBACK_NANOS = 16_000_000;
+    /** While others flush, a batch waits for them up to twice this long, which spares wake-ups. */
+    private static final long PIGGYBACK_NANOS = 8_000_000;
 
     private static final int DIRECT_TURNS = 2;
     private static final int IO_BUFFER_BYTES = BufferPool.DEFAULT_BYTES;

@@ -16,7 +16,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class SendBufferTest {
-    private static final int CAPACITY = 100_003;
+    private static final int CAPACITY = 200_003;
 
     @Test
     void bytes_arrive_in_order_until_the_receiver_falls_too_far_behind() throws IOException {

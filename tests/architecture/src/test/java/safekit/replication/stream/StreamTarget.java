@@ -68,7 +68,7 @@ public final class StreamTarget {
     private static boolean frames(
             ByteBuffer in, Protection protection, FrameSeal seal, boolean newer) throws Refused {
         var reader = new FrameReader();
-        var compression = new Compression();
+        var compression = new Compression(false, false);
         reader.protect(protection, seal, newer);
         reader.bind(SESSION);
         while (reader.next(in)) {

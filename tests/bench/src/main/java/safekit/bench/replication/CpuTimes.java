@@ -12,7 +12,7 @@ final class CpuTimes {
     static final String JOB = "cpu";
 
     private static final int ROUNDS = 3;
-    private static final String DD = "dd if=/dev/zero of=file conv=notrunc count=$count ";
+    private static final String DD = "yes | dd iflag=fullblock of=file conv=notrunc count=$count ";
 
     private record Load(String name, int count, String command) {}
 

@@ -18,7 +18,9 @@ import safekit.bench.figures.Report;
 public final class Main {
     private static final List<Area> AREAS =
             List.of(
+                    ScriptArea.APPLICATIONS,
                     new BucketArea(),
+                    ScriptArea.COMMIT,
                     new ConsoleArea(),
                     new DatabaseArea(),
                     ScriptArea.DRBD,

@@ -16,6 +16,18 @@ import safekit.bench.figures.Report;
  */
 record ScriptArea(String name, String script, List<String> targets, String conditions)
         implements Area {
+    private static final String TWO_SERVERS =
+            "each node has a core, and a disk that flushes in 1 ms; the history is on";
+
+    static final Area APPLICATIONS =
+            new ScriptArea(
+                    "applications",
+                    "tests/applications/two-servers",
+                    List.of("applications"),
+                    TWO_SERVERS);
+    static final Area COMMIT =
+            new ScriptArea(
+                    "commit", "tests/applications/two-servers", List.of("postgresql"), TWO_SERVERS);
     static final Area DRBD =
             new ScriptArea(
                     "drbd",

@@ -63,7 +63,8 @@ class SlowLinkTest extends OnTwoNodes {
                     .exec(
                             SLOWLY,
                             "dd",
-                            "if=/dev/zero",
+                            "if=/dev/urandom",
+                            "iflag=fullblock",
                             "of=" + node1.replicated().resolve("bulk"),
                             "bs=1M",
                             "count=15",

@@ -39,7 +39,7 @@ class StalledStreamTest extends OnTwoNodes {
     @Test
     void a_connection_that_takes_no_more_is_given_up_after_sendtimeout() {
         stalls(
-                "for i in $(seq 40); do dd if=/dev/zero of=replicated/much$i bs=1M count=1"
+                "for i in $(seq 40); do dd if=/dev/urandom iflag=fullblock of=replicated/much$i bs=1M count=1"
                         + " conv=notrunc & done; wait",
                 "a packet waits longer than sendtimeout",
                 SEND_SECONDS);

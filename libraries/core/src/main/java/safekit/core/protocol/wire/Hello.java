@@ -46,6 +46,9 @@ public record Hello(
     /** The ability to receive compressed frames without wanting compression. */
     public static final long ZEROS = 8;
 
+    /** The ability to take the result of a sync for an acknowledgement. */
+    public static final long SYNC_CONFIRMS = 16;
+
     /** The length of a public key in bytes. */
     public static final int SHARE = 32;
 

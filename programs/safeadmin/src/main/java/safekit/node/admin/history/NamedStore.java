@@ -167,8 +167,8 @@ record NamedStore(PointStore points) {
     void forgetUpgradesAfter(RecoveryPoint last) throws IOException {
         synchronized (monitor()) {
             var names = new ArrayList<>(names());
-            names.removeIf(each ->
-                    each.number() > last.number() && PointName.isOfUpgrade(each.name()));
+            names.removeIf(
+                    each -> each.number() > last.number() && PointName.isOfUpgrade(each.name()));
             store(names);
         }
     }

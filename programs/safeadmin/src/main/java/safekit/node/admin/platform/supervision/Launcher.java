@@ -69,7 +69,7 @@ public interface Launcher {
                 List.of(
                         "-XX:+UseSerialGC",
                         "-XX:-UsePerfData",
-                        "-Xms32m",
+                        "-Xms16m",
                         "-Xmx" + heapMib + "m",
                         "-XX:MaxNewSize=85m",
                         "-XX:MaxHeapFreeRatio=40",
