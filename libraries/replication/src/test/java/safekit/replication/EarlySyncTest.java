@@ -104,6 +104,15 @@ class EarlySyncTest {
     }
 
     @Test
+    void one_that_has_not_waited_for_the_secondarys_disk_does_not_count_later() throws IOException {
+        pair.primary.async(true);
+        writeAndAwaitEarlySync();
+        pair.primary.async(false);
+        log.force(false);
+        assertThat(synced).hasSize(COMMITS + 2);
+    }
+
+    @Test
     void it_never_stands_for_a_full_fsync() throws IOException {
         writeAndAwaitEarlySync();
         log.force(true);
