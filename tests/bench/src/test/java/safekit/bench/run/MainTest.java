@@ -17,7 +17,7 @@ class MainTest {
         assertThat(Main.refusal("speed"))
                 .isEqualTo(
                         "Error: There is no area `speed`."
-                                + " AREA=bucket|console|database|drbd|failover|farm|footprint|history|network|outage|replica|replication|resync|scale|server|sim|watch|web"
+                                + " AREA=applications|bucket|commit|console|database|drbd|failover|farm|footprint|history|network|outage|replica|replication|resync|scale|server|sim|watch|web"
                                 + " can be measured.");
     }
 }
