@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SyncPredictor {
     /** How many syncs in a row must have followed the same number of writes. */
-    static final int STREAK = 8;
+    private static final int STREAK = 8;
 
     private static final int SLOTS = 256;
 

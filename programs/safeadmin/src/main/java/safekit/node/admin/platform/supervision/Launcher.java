@@ -69,7 +69,7 @@ public interface Launcher {
                 List.of(
                         "-XX:+UseSerialGC",
                         "-XX:-UsePerfData",
-                        "-Xms16m",
+                        "-Xms32m",
                         "-Xmx" + heapMib + "m",
                         "-XX:MaxNewSize=85m",
                         "-XX:MaxHeapFreeRatio=40",
